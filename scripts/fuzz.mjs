@@ -13,7 +13,7 @@ import { useTemporaryFolder } from './temporary-folder.mjs'
 import { runInOwnNetwork } from './test-network.mjs'
 
 const MINUTES_MAX = 10_000
-/** The longest turn of the default size takes some four minutes. */
+/** How long a turn may go on after the time is up. The longest turn of the default size takes some four minutes. */
 const OVERTIME_MINUTES = 15
 const USAGE = `usage: npm run fuzz -- [OPTION...] [PATH...]
 

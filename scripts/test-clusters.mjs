@@ -21,12 +21,12 @@ const PROGRAMS = {
     '../lib/cni/ptp': 'containernetworking-plugins',
   },
 }
-/** Later versions of Compose cannot copy `configs` into the containers of Debian's Docker. */
+/** The programs that come from conda-forge. Later versions of Compose cannot copy `configs` into the containers of Debian's Docker. */
 const CONDA_PACKAGES = [
   ...['server', 'node', 'client'].map((part) => `kubernetes-${part}=1.34`),
   ...['kubernetes-helm', 'etcd', 'traefik', 'docker-compose<2.39'],
 ]
-/** The users of the lab cannot read the cache in root's home folder. */
+/** The folder for these programs. The users of the lab cannot read the cache in root's home folder. */
 const SHARED = '/var/tmp/windrose-clusters'
 
 const chosen = process.argv.length > 2 ? process.argv.slice(2) : SCENARIOS

@@ -48,7 +48,8 @@ const built = {
 await Promise.all(chosen.map(play))
 
 /**
- * The scenario is the first process of its namespaces, so its end takes qemu, Redis and their network along. It ends with this process.
+ * Plays one scenario. The scenario is the first process of its namespaces, so its end takes qemu, Redis and their network along. It ends
+ * with this process.
  * @param {string} name
  */
 async function play(name) {

@@ -15,8 +15,8 @@ const INSIDE = '--inside'
 const WITH_SBIN = { ...process.env, PATH: `${process.env['PATH']}:/usr/sbin:/sbin` }
 
 /**
- * Without a route a packet would fail before the filter sees it. So the default routes lead to an interface whose other end
- * has no address. Its own addresses are from the ranges for benchmarks, which no test uses.
+ * The commands of `ip` that set up the network. Without a route a packet would fail before the filter sees it. So the default routes lead
+ * to an interface whose other end has no address. Its own addresses are from the ranges for benchmarks, which no test uses.
  */
 const LINKS = `link set lo up
 link add outside type veth peer name nowhere

@@ -30,20 +30,23 @@ export const HEAVY_FILES = [
   ...TEST_FILES.filter((file) => OF_SERVER.test(file) && IMPORTS_WHOLE_SERVER.test(read(file))),
   ...readList('test/heavy-files.txt'),
 ]
+/** The files of `npm test`. */
 export const QUICK_FILES = TEST_FILES.filter((file) => MODULES.test(file) && !HEAVY_FILES.includes(file))
+/** The files of `npm run test:peers`. */
 export const SLOW_FILES = TEST_FILES.filter((file) => !QUICK_FILES.includes(file))
 /** The slow files that must pass before a change lands. */
 export const GATE_FILES = [...HEAVY_FILES, ...readList('test/gate-files.txt')]
 
-/** These tests depend on how quickly other processes respond, or need a whole core to keep up with their own probes. */
+/** The tests that run alone. They depend on how quickly other processes respond, or need a whole core to keep up with their own probes. */
 const ALONE =
   'browser/dashboard-outage|interop/kept-connections|peers/(company|kubernetes|kubernetes-clients|learn-from-browser|rolling-upgrade|rollout|switchover)|soak/year'
 const SIMULATED = 'packages/simulator/|test/predictions/|test/fuzz/(health-promises|trace)\\.'
-/** It takes as long as dozens of other heavy files. Among them it would start late, and leave a core idle at the end. */
+/** A heavy file that takes as long as dozens of others. Among them it would start late, and leave a core idle at the end. */
 const LONG_MODULE = 'packages/monitoring/src/lasting-faults/lasting-faults\\.'
 
 /**
- * A file belongs to the first group that matches it. The groups start in this order, so that short files fill the end of a run.
+ * The groups of slow files. A file belongs to the first group that matches it. The groups start in this order, so that short files fill the
+ * end of a run.
  * @type {readonly Group[]}
  */
 export const GROUPS = [

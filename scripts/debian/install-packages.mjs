@@ -2,7 +2,7 @@
 import { ROOT, run } from '../run.mjs'
 
 /**
- * A package enables and starts its service through four helpers, which it finds on this PATH. The replacements apply to one call
+ * The PATH for dpkg, with replacements for the four helpers through which a package enables and starts its service. They apply to one call
  * of apt, so nothing is left to undo, however the call ends.
  */
 const DPKG_PATH = `${ROOT}scripts/debian/no-services:/usr/sbin:/usr/bin:/sbin:/bin`

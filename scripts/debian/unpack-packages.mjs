@@ -25,7 +25,8 @@ export function unpackPackages(packages, folder) {
 }
 
 /**
- * Uses the machine's sources and keys, but fetches the lists of packages again: the machine's may be empty or out of date.
+ * Downloads packages with their missing dependencies. Uses the machine's sources and keys, but fetches the lists of packages again: the
+ * machine's may be empty or out of date.
  * @param {readonly string[]} packages
  * @param {string} work
  * @returns {string[]} The paths of the archives.

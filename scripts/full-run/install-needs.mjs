@@ -19,7 +19,10 @@ export async function installNeeds(files) {
   if (files.includes('test/browser/manual.test.ts')) await installGenerator()
 }
 
-/** A build installs packages, which the tests cannot do. They find the result in the cache. */
+/**
+ * Builds the last release for the tests that compare with it. A build installs packages, which the tests cannot do. They find the result in
+ * the cache.
+ */
 async function buildLastRelease() {
   // With what has just been installed.
   const { bundleProgram } = await import('../bundle-program.mjs')

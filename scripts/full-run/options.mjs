@@ -11,7 +11,7 @@ const USAGE = `usage: npm run test:peers -- [OPTION...] [PATH...]
 
 Other options go to jest, such as -t NAME. A run with them is not recorded for --resume.`
 
-/** The run starts jest many times, and reads each report itself. */
+/** The options that are not passed to jest. The run starts jest many times, and reads each report itself. */
 const NOT_FOR_JEST = ['json', 'outputFile', 'watch', 'watchAll', 'maxWorkers', 'w', 'onlyFailures', 'f', 'list-tests']
 
 const OPTIONS = /** @type {const} */ ({

@@ -22,27 +22,30 @@ import { jestCommand } from '../test-suites.mjs'
  * @property {{ status: string, failureMessages: string[] }[]} assertionResults
  */
 
-/** No test has a longer limit. Tests in the background get it, because they may have only a tenth of a core. */
+/** The longest time limit of any test. Tests in the background get it, because they may have only a tenth of a core. */
 const LONGEST_TEST_MS = 1_800_000
-/** Jest cannot end a test that blocks its thread. */
+/** After how long a job counts as hung. Jest cannot end a test that blocks its thread. */
 const HUNG_MS = 2 * LONGEST_TEST_MS
-/** Linux may share the cores by session. Then the priority of the session counts, and not that of the process. */
+/**
+ * The command that runs a job with a low priority. Linux may share the cores by session. Then the priority of the session counts, and not
+ * that of the process.
+ */
 const IN_BACKGROUND = ['sh', '-c', '(echo 10 > /proc/self/autogroup) 2> /dev/null; exec nice -n 10 "$@"', 'sh']
 const IN_OWN_NETWORK = [process.execPath, 'scripts/test-network.mjs']
 /**
- * The limits of jest, of `eventually` and `until`, and of Playwright. An assertion that quotes them begins differently. The light
- * runner puts the name of the test first.
+ * Matches the messages of a timeout. The limits of jest, of `eventually` and `until`, and of Playwright. An assertion that quotes them
+ * begins differently. The light runner puts the name of the test first.
  */
 const TIMED_OUT =
   /^(.*\n {4})?(\w*Error: )?(thrown: "Exceeded timeout of |not within \d+ ms|[\w.]+: Timeout \d+ms exceeded)/
 /**
- * Jest reports a failure of `afterAll`, or of loading the file, only in this text. One such failure follows from a timeout:
- * `afterAll` cannot stop what `beforeAll` has not started.
+ * Matches a failure outside any test. Jest reports a failure of `afterAll`, or of loading the file, only in this text. One such failure
+ * follows from a timeout: `afterAll` cannot stop what `beforeAll` has not started.
  */
 const FAILED_OUTSIDE_TESTS = /Test suite failed to run(?!\s+TypeError: Cannot read properties of undefined)/
 
 /**
- * Prints the output of jest if something has failed.
+ * Runs jest for one job, and gives the result of each file. Prints the output of jest if something has failed.
  * @param {import('./jobs.mjs').Job} job
  * @param {{ args: readonly string[], commit: string, isVerbose: boolean }} options
  * @returns {Promise<Result[]>}

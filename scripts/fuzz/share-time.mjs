@@ -6,10 +6,10 @@
  * @typedef {Turn & { outcome: 'passed' | 'failed' | 'hung', ms: number }} PlayedTurn
  */
 
-/** A shorter turn is mostly the start of jest, so the next one gets more cases. */
+/** The shortest useful turn. A shorter one is mostly the start of jest, so the next one gets more cases. */
 const SHORT_TURN_MS = 4000
 const GROWTH = 4
-/** Histories and predictions count upwards from their seed, so the seeds of two turns lie far apart. */
+/** The distance between the seeds of two turns. Histories and predictions count upwards from their seed, so it is large. */
 const SEED_STEP = 10_007
 
 /**

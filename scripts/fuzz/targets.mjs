@@ -5,8 +5,8 @@ import { ROOT } from '../run.mjs'
 import { TEST_FILES } from '../test-suites.mjs'
 
 /**
- * Each kind has a flag for its count of cases, which the tests read as FUZZ_KIND. `whole` is the default without `--minutes`, and
- * `turn` is the count of a first turn with it. A file belongs to the first kind that matches its text.
+ * The kinds of random cases. Each kind has a flag for its count of cases, which the tests read as FUZZ_KIND. `whole` is the default without
+ * `--minutes`, and `turn` is the count of a first turn with it. A file belongs to the first kind that matches its text.
  */
 export const KINDS = {
   queries: { whole: 1_000_000, turn: 20_000, text: /FUZZ_QUERIES/ },

@@ -1,10 +1,10 @@
-/** A generated part of a page. The comments around it are written by hand, and stay. */
+/** Matches a generated part of a page. The comments around it are written by hand, and stay. */
 export const BLOCK: RegExp = /^<!-- generated: (.+) -->\n[\s\S]*?^<!-- end -->$/gm
 
 /** The texts of the blocks of one page, by their names. */
 export type Blocks = Readonly<Record<string, string>>
 
-/** Throws unless the page has each of the blocks exactly once, and no other. */
+/** Replaces the generated blocks of a page. Throws unless the page has each of the blocks exactly once, and no other. */
 export function fillBlocks(file: string, page: string, blocks: Blocks): string {
   const left = new Map(Object.entries(blocks))
   const filled = page.replace(BLOCK, (block, name: string) => {
@@ -21,12 +21,14 @@ export function fillBlocks(file: string, page: string, blocks: Blocks): string {
   return filled
 }
 
+/** Formats a Markdown table. */
 export function formatTable(head: readonly string[], rows: readonly (readonly string[])[]): string {
   const format = (cells: readonly string[]): string =>
     `|${cells.map((cell) => (cell === '' ? ' ' : ` ${cell.replaceAll('|', '\\|')} `)).join('|')}|`
   return [format(head), `|${'---|'.repeat(head.length)}`, ...rows.map(format)].join('\n')
 }
 
+/** Formats words as inline code, separated by commas. */
 export function formatCode(words: readonly string[]): string {
   return words.map((word) => `\`${word}\``).join(', ')
 }

@@ -1,6 +1,9 @@
 import type { Kind } from '../../packages/api/src/problems.ts'
 
-/** For the manual's tables of notes, and of what every receiver gets. They are not in KINDS, because the dashboard loads that. */
+/**
+ * What each kind means, for the manual's tables of notes and of what every receiver gets. The texts are not in KINDS, because the dashboard
+ * loads that.
+ */
 export const MEANINGS: Readonly<Partial<Record<Kind, string>>> = {
   answers_failing: 'Most answers for some clients are empty, or have only addresses that fail their probes.',
   requests_failing: 'The error rate of a service stays high for some clients.',

@@ -6,7 +6,7 @@ import { type Blocks, formatCode, formatTable, markCode } from './blocks.ts'
 
 type Declared = Omit<MetricFamily, 'samples'>
 
-/** A metric stands in the first section that matches its name, without `windrose_`. */
+/** The sections of the page on metrics. A metric stands in the first one that matches its name, without `windrose_`. */
 const SECTIONS: Readonly<Record<string, RegExp>> = {
   queries: /^(dns|zone_transfers|steered|answer|udp|send|query_log|thread)/,
   probes: /^agent/,
@@ -18,7 +18,7 @@ const SECTIONS: Readonly<Record<string, RegExp>> = {
 
 const NEVER = { success: 0, failure: 0 }
 
-/** Each feature of a server declares its own metrics, so this starts a server without sockets to get them all. */
+/** The tables of metrics. Each feature of a server declares its own metrics, so this starts a server without sockets to get them all. */
 export async function metricBlocks(): Promise<Blocks> {
   const idle = { watches: [], outcomes: [], unresolvedNames: 0, requests: NEVER, sentAt: 0, events: NEVER }
   const all: Declared[] = [...(await listMetrics()), ...STANDALONE_AGENT_METRICS, ...controllerMetrics(idle)]

@@ -3,7 +3,7 @@ import { spawnSync } from 'node:child_process'
 import { join } from 'node:path'
 import { ROOT } from '../run.mjs'
 
-/** `git archive` writes the commit here (.gitattributes). From GitHub and GitLab npm takes an archive, without .git. */
+/** The commit, in a tree that `git archive` has written (.gitattributes). From GitHub and GitLab npm takes an archive, without .git. */
 const ARCHIVED = '$Format:%H$'
 const DIGITS = 12
 

@@ -15,7 +15,7 @@ export type Need = 'verdict' | 'change' | 'trouble' | 'cut'
 export class ControlRounds {
   /** The control servers that have ever answered. */
   readonly answered: Set<string>
-  /** In the order in which they are queried. */
+  /** The control servers, in the order in which they are queried. */
   #control: readonly string[] = []
   #asked: readonly string[] = []
   #askedAt = Number.NEGATIVE_INFINITY
@@ -29,7 +29,7 @@ export class ControlRounds {
     return this.#control.length === 0
   }
 
-  /** There are control servers, but none of them has ever answered, so their silence proves nothing. */
+  /** Whether there are control servers, but none has ever answered. Their silence then proves nothing. */
   get isUntested(): boolean {
     return !this.isEmpty && !this.#control.some((address) => this.answered.has(address))
   }

@@ -18,7 +18,7 @@ export class CountedFailures {
     return this.#failures.has(id)
   }
 
-  /** Call it when a counted probe has ended. */
+  /** Records the result of a counted probe. */
   take(id: string, hasFailed: boolean, durationMs: number): void {
     const known = this.#failures.get(id)
     if (hasFailed) {

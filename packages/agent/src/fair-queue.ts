@@ -1,6 +1,6 @@
 /** Items that wait in groups. The groups take turns, and within each the oldest item comes first. */
 export class FairQueue<Item> {
-  /** In the order of their turns. None is empty. */
+  /** The items by group, in the order of the groups' turns. None is empty. */
   readonly #groups = new Map<string, Set<Item>>()
   readonly #groupOf = new Map<Item, string>()
 

@@ -32,6 +32,7 @@ export type AskApplication = (application: ProbeTarget, hooks: ProbeHooks) => Pr
 /** The applications behind one proxy. Both maps are in the order of their next turns. */
 interface Front {
   readonly id: string
+  /** The applications that share the state of the front. */
   readonly attached: Map<string, ProbeTarget>
   readonly detached: Map<string, Detached>
   /** The id of the application that is asked next, out of turn. */
@@ -50,6 +51,7 @@ interface Front {
   detachedTurnAt: number
 }
 
+/** An application that has failed by itself, and is probed apart from its front. */
 interface Detached {
   target: ProbeTarget
   /** The probes that it has passed since. */
@@ -57,7 +59,7 @@ interface Detached {
   /** Whether its last probe has failed. */
   hasFailed?: boolean
   wasDown?: boolean
-  /** It gets its next probe without waiting for a turn. */
+  /** Whether it gets its next probe without waiting for a turn. */
   isUrgent: boolean
 }
 
@@ -70,7 +72,7 @@ export class Fronts {
   readonly #options: FrontsOptions
   readonly #byId = new Map<string, Front>()
   readonly #byApplication = new Map<string, Front>()
-  /** A TLS connection belongs to the name that it was opened for. */
+  /** The application for which each connection was opened. A TLS connection is good only for that name. */
   readonly #openedFor = new WeakMap<IdleConnection, ProbeTarget>()
   /** By `identify`: when an application was removed that was down. An edit of its check or a source may bring it back. */
   readonly #removedDown = new Map<string, number>()
@@ -221,7 +223,10 @@ export class Fronts {
       this.#attach(front, examined.reduce((most, next) => (next.passes > most.passes ? next : most)).target)
   }
 
-  /** Call it when a result of any target has been counted, or a sample, which has no `outcome`. */
+  /**
+   * Detaches and attaches applications as their results require. Call it when a result of any target has been counted, or a sample, which
+   * has no `outcome`.
+   */
   see({ id }: ProbeTarget, outcome: ProbeResult['outcome'] | undefined): void {
     const { stateOf, scoreOf, onSuspicion } = this.#options
     if (this.#byId.has(id)) this.#spreadFault(this.#byId.get(id)!)
@@ -264,7 +269,7 @@ export class Fronts {
     }
   }
 
-  /** Returns false for the last application: the front is its own target then. */
+  /** Gives an application probes of its own. Returns false for the last application: the front is its own target then. */
   #detach(front: Front, id: string): boolean {
     const target = front.attached.get(id)
     if (target === undefined || front.attached.size === 1) return false
@@ -320,8 +325,8 @@ function moveToEnd<Value>(map: Map<string, Value>, key: string): void {
   if (map.delete(key)) map.set(key, value!)
 }
 
-/** They share their regular probes, so more of them would take too long to show a failure. */
+/** The most detached applications under examination. They share their regular probes, so more would take too long to show a failure. */
 const EXAMINED_MAX = 4
-/** An application that fails only elsewhere has no score that would keep it detached. */
+/** The passes that a detached application needs to return. One that fails only elsewhere has no score that would keep it detached. */
 const PASSES_MIN = 3
 const REMEMBERED_MS = 600_000

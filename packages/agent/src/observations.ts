@@ -15,14 +15,14 @@ import {
 /** The state of one target as this prober sees it. */
 export interface Observation {
   readonly state: TargetState
-  /** Undefined before the first result. */
+  /** Why it has its state; undefined before the first result. */
   readonly detail: TargetDetail | undefined
   /** How its counted probe has ended. Undefined for a target that simply passes, or has no state. */
   readonly counted?: keyof CountedProbes | undefined
   /** Its entry in `EarlyScores`. */
   readonly early?: number | undefined
   readonly sampled?: SampleCount | undefined
-  /** The target has taken over the vote of a twin, and has not passed with its own timing yet. */
+  /** Whether the target has taken over the vote of a twin, and has not passed with its own timing yet. */
   readonly isUnproven?: boolean | undefined
 }
 
@@ -91,7 +91,7 @@ export class Observations {
     this.#revision++
   }
 
-  /** Undefined for an unknown target. */
+  /** The observation of a target; undefined if it is unknown. */
   get(id: string): Observation | undefined {
     return this.#byId.get(id)
   }
@@ -140,7 +140,7 @@ export class Observations {
     return this.#passiveCopy
   }
 
-  /** Undefined while all is well, so that a healthy fleet sends nothing. */
+  /** The counted probes that the states do not show. Undefined while all is well, so that a healthy fleet sends nothing. */
   counted(): CountedProbes | undefined {
     if (this.#troubled.size + this.#unreliable.size === 0) return undefined
     if (this.#counted !== undefined) return this.#counted
@@ -153,14 +153,17 @@ export class Observations {
     return lists
   }
 
-  /** Undefined while all is well. Verdicts come first, if the list has no room for all. */
+  /** The scores from quick samples. Undefined while all is well. Verdicts come first, if the list has no room for all. */
   early(): EarlyScores | undefined {
     if (this.#earlyById.size === 0) return undefined
     this.#early ??= Object.fromEntries([...this.#earlyById].sort(([, a], [, b]) => b - a).slice(0, EARLY_MAX))
     return this.#early
   }
 
-  /** Undefined while all is well. If the list has no room for all, a target keeps its place in it. */
+  /**
+   * The running counts of the targets in doubt. Undefined while all is well. If the list has no room for all, a target keeps its place in
+   * it.
+   */
   sampled(): SampleCounts | undefined {
     if (this.#sampled.size === 0) return undefined
     this.#sampledCopy ??= Object.fromEntries([...this.#sampled].slice(0, SAMPLED_MAX))

@@ -13,8 +13,9 @@ export interface KnownLimit {
   readonly hits: number
 }
 
+/** What `OriginLimits` keeps across a restart. */
 export interface LimitsMemory {
-  /** By the id of the target. After a restart, each pause begins again. */
+  /** The limits by the id of the target. After a restart, each pause begins again. */
   readonly limits?: Readonly<Record<string, KnownLimit>> | undefined
 }
 
@@ -68,7 +69,7 @@ export class OriginLimits {
     this.#set(id, { sign, slowdown: Math.max(needed, known?.slowdown ?? 1), hits })
   }
 
-  /** For a target whose check has got another timing. */
+  /** Copies a limit to a target whose check has got another timing. */
   inherit(id: string, earlier: string): void {
     if (this.#limits.has(earlier)) this.#limits.set(id, this.#limits.get(earlier)!)
   }
@@ -125,9 +126,9 @@ export class OriginLimits {
   }
 }
 
-/** A slower pace would find a dead site too late. */
+/** The largest factor by which an interval grows. A slower pace would find a dead site too late. */
 export const SLOWDOWN_MAX = 4
-/** A beat has room for so many. */
+/** The most limited checks that a beat has room for. */
 export const LIMITED_CHECKS_MAX = 8
 const TRIAL_INTERVALS = 10
 const HOUR_MS = 3_600_000

@@ -63,7 +63,10 @@ function chooseTargets({ vantage, targets, details }: Surroundings): ReadonlyMap
   return new Map(chosen.map(([site, { target }]) => [site, target]))
 }
 
-/** A command, a host name or a `check_address` may never leave this site, and a check with limits allows no extra probe. */
+/**
+ * Whether a target can show that the network works. A command, a host name or a `check_address` may never leave this site, and a check with
+ * limits allows no extra probe.
+ */
 function isSuitable({ check, family, connectTo }: ProbeTarget): boolean {
   return (
     check.type !== 'command' && family !== 'name' && (connectTo ?? check.maxRate ?? check.maxConcurrent) === undefined

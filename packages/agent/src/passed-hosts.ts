@@ -3,7 +3,7 @@ import { type Check, findFront, OWN_HOST, type ProbeResult, type ProbeTarget, pr
 import type { Clock } from '@windrose/system'
 import type { PassedHost } from './probes/probing.ts'
 
-/** A target is known by its `probeKey`, or by its id if another target has the same key. */
+/** What `PassedHosts` keeps across a restart. A target is known by its `probeKey`, or by its id if another target has the same key. */
 export interface HostsMemory {
   /** For each name, the targets that have last passed with it. */
   readonly hosts?: Readonly<Record<string, readonly string[]>> | undefined
@@ -32,7 +32,7 @@ export class PassedHosts {
       for (const key of keys) this.#unclaimed.set(key, stopgaps.has(key) ? { host, searchIn: 1 } : { host })
   }
 
-  /** Grows when a result changes what is to be saved. */
+  /** A counter that grows when a result changes what is to be saved. */
   get revision(): number {
     return this.#revision
   }
@@ -125,7 +125,7 @@ function hasNames({ check }: ProbeTarget): boolean {
   return 'impliedHosts' in check
 }
 
-/** Unlike the id, it does not cover the timing, which an edit or an upgrade may change across a restart. */
+/** A key for a target that survives a restart. Unlike the id, it does not cover the timing, which an edit or an upgrade may change. */
 function probeKey(target: ProbeTarget): string {
   if (!KEYS.has(target)) {
     const text = `${target.address} ${target.connectTo} ${probeText(target.check)}`
@@ -134,6 +134,6 @@ function probeKey(target: ProbeTarget): string {
   return KEYS.get(target)!
 }
 
-/** The memory is saved every few seconds. */
+/** A cache for `probeKey`, because the memory is saved every few seconds. */
 const KEYS = new WeakMap<ProbeTarget, string>()
 const CLAIM_MS = 600_000

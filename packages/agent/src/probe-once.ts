@@ -51,5 +51,5 @@ export async function probeOnce(
   return results
 }
 
-/** Probes of one check at the same time. */
+/** The most probes of one check at the same time. */
 const CONCURRENT = 32

@@ -45,7 +45,7 @@ export interface Prober {
    * samples.
    */
   sample(ids: readonly string[], listener: SampleListener | undefined): void
-  /** Cut off: neither a control server nor another site responds, so this prober must not vote. */
+  /** Whether neither a control server nor another site responds. This prober then must not vote. */
   readonly isCut: boolean
   /** The `TargetState` for each position of the list, even while cut off. */
   states(list: TargetIds): Uint8Array
@@ -61,7 +61,7 @@ export interface Prober {
   early(): EarlyScores | undefined
   /** The running counts of the targets in doubt; undefined if there are none. `onStateChange` announces each failure. */
   sampled(): SampleCounts | undefined
-  /** Grows when the result of `states`, `detail` or `isCut` changes, or the name with which a target passes. */
+  /** A counter that grows when the result of `states`, `detail` or `isCut` changes, or the name with which a target passes. */
   readonly revision: number
   /** State for the next start, as plain JSON; undefined if there is none yet. */
   memory(): ProberMemory | undefined
@@ -70,8 +70,10 @@ export interface Prober {
   stop(): Promise<void>
 }
 
+/** Receives the result of each quick sample. */
 export type SampleListener = (id: string, hasFailed: boolean) => void
 
+/** What a prober keeps across a restart. */
 export interface ProberMemory extends ReporterMemory, ScoresMemory, HostsMemory, LimitsMemory {}
 
 export interface ProberOptions {
@@ -80,7 +82,7 @@ export interface ProberOptions {
    * time.
    */
   readonly name: string
-  /** If it is the name of a site, the process stands there. */
+  /** Where the process stands. It may be the name of a site. */
   readonly vantage?: string | undefined
   /** The directory with the secrets, certificates and commands that checks name. Without it, such checks are inconclusive. */
   readonly localDir?: string | undefined
@@ -93,7 +95,7 @@ export interface ProberOptions {
   readonly memory?: ProberMemory | undefined
   /** Returns a number from 0 to below 1. */
   readonly random: () => number
-  /** Epoch milliseconds, to check the dates of certificates. */
+  /** Returns epoch milliseconds, to check the dates of certificates. */
   readonly now: () => number
   /** Called when a state or `isCut` changes or a doubt arises, possibly many times in one turn of the event loop. */
   readonly onStateChange: () => void
@@ -103,9 +105,10 @@ export interface ProberOptions {
   readonly onResult?: (target: ProbeTarget, result: ProbeResult) => void
 }
 
+/** The figures that a prober reports about itself. */
 export interface ProberStats extends SchedulerStats {
   readonly isCut: boolean
-  /** No control server has ever answered, so it may be cut off without knowing. */
+  /** Whether no control server has ever answered, so that it may be cut off without knowing. */
   readonly isUntested?: boolean
   /** The checks whose origins limit this prober. */
   readonly limited?: readonly LimitedCheck[]
@@ -113,10 +116,13 @@ export interface ProberStats extends SchedulerStats {
   readonly durations: readonly (DurationCounts & { readonly type: Check['type'] })[]
 }
 
-/** What a prober takes from the world. A simulation has its own. */
+/** The clock and network that a prober uses. A simulation has its own. */
 export interface ProberHost {
   readonly clock: Clock
-  /** A simulation lowers it, so that its few targets keep their connections as thousands do. */
+  /**
+   * The kept connections that are renewed in a second. A simulation lowers it, so that its few targets keep their connections as thousands
+   * do.
+   */
   readonly renewalsPerSecond?: number
   readonly probe: typeof probe
   readonly askControl: typeof askControl

@@ -11,7 +11,7 @@ import {
 
 /** The details of a target from its results, and the version that was last reported. Times are on the monotonic clock. */
 export interface DetailState {
-  /** In epoch milliseconds. */
+  /** When a probe last passed and last failed, in epoch milliseconds. */
   readonly times: { passedAt?: number; failedAt?: number }
   /** The latest result of each outcome. */
   readonly results: Partial<Record<ProbeResult['outcome'], ProbeResult>>
@@ -24,7 +24,7 @@ export interface DetailState {
   readonly reportedAt: number
 }
 
-/** `before` must not be used afterwards. */
+/** Adds a probe's result to the details of its target. `before` must not be used afterwards. */
 export function addResult(
   before: DetailState | undefined,
   latest: ProbeResult,
@@ -49,7 +49,10 @@ export function addResult(
   }
 }
 
-/** A passive response counts for `rise` and `fall` as any success does. The latest success tells the role of a target that is alive. */
+/**
+ * Whether a target is up in the passive role. A passive response counts for `rise` and `fall` as any success does. The latest success tells
+ * the role of a target that is alive.
+ */
 export function isPassive(known: DetailState | undefined, state: TargetState): boolean {
   return isUpState(state) && known?.results.success?.isPassive === true
 }
@@ -121,7 +124,9 @@ export function withOwnWarning(
   return { ...common, reason, ...(degraded && { degraded }), ...(isExpiring && { isExpiring }) }
 }
 
-/** The last number stays valid for a few intervals of the check. After that, the reason why there is none is reported. */
+/**
+ * The load to report. The last number stays valid for a few intervals of the check. After that, the reason why there is none is reported.
+ */
 function loadOf({ figure, latest }: DetailState, check: Check, now: number): LoadFigure | undefined {
   if (!('load' in check) || check.load === undefined) return undefined
   if (figure !== undefined && now - figure.at <= HELD_INTERVALS * check.intervalMs) return figure.load

@@ -39,7 +39,7 @@ export class Reporter {
   #doubtedAt = Number.NEGATIVE_INFINITY
   #healedAt = Number.NEGATIVE_INFINITY
   #isCut = false
-  /** A target has recovered during a cut, since the last round. */
+  /** Whether a target has recovered during a cut, since the last round. */
   #hasRecovery = false
   #cutAt = Number.NEGATIVE_INFINITY
   /** While cut off: targets that were up, and have neither answered since nor gone down. */
@@ -60,7 +60,7 @@ export class Reporter {
     return this.#controls.isUntested
   }
 
-  /** Grows whenever the states of many targets may have changed at once. */
+  /** A counter that grows whenever the states of many targets may have changed at once. */
   get sweeps(): number {
     return this.#sweeps
   }
@@ -95,7 +95,10 @@ export class Reporter {
     return tracked !== undefined && (tracked.shown === TargetState.down || !this.#seenUp.has(tracked.address))
   }
 
-  /** Known targets keep their state. `control` are DNS servers, `ADDRESS:PORT`; if empty, the network is assumed to work. */
+  /**
+   * Replaces the targets. Known targets keep their state. `control` are DNS servers, `ADDRESS:PORT`; if empty, the network is assumed to
+   * work.
+   */
   setTargets(targets: readonly ProbeTarget[], control: readonly string[], now: number): void {
     this.#controls.set(control)
     const wanted = new Map(targets.map(({ id, address }) => [id, address]))
@@ -221,7 +224,10 @@ export class Reporter {
     return this.#controls.begin(need, now)
   }
 
-  /** `answered` is the control server that answered; undefined if none did. A response of another site is as good. */
+  /**
+   * Ends a round of queries to the control servers. `answered` is the control server that answered; undefined if none did. A response of
+   * another site is as good.
+   */
   endRound(answered: string | undefined, now: number, hasOtherSite = false): void {
     this.#hasRecovery = false
     if (this.#controls.end(answered) || hasOtherSite) {
@@ -314,7 +320,10 @@ export class Reporter {
   }
 }
 
-/** Follow-ups overlap. One that was under way when another succeeded counts neither for `fall` nor for `rise`. */
+/**
+ * Whether a result is too late to count. Follow-ups overlap, and one that was under way when another succeeded counts neither for `fall`
+ * nor for `rise`.
+ */
 function isOvertaken(tracked: Tracked, check: Check, outcome: TakenResult['outcome'], startedAt: number): boolean {
   if (check.downAfterMs === undefined || startedAt >= tracked.succeededAt) return false
   return outcome !== 'success' || tracked.riseFall.state === TargetState.down
@@ -333,6 +342,7 @@ export interface ReporterMemory {
   readonly words: string
 }
 
+/** The part of a probe's result that a `Reporter` reads. */
 export type TakenResult = Pick<ProbeResult, 'outcome' | 'durationMs' | 'kind' | 'followsBurst'>
 
 interface Tracked {
@@ -356,7 +366,7 @@ interface Tracked {
 const AFTER_BURST = 1.35
 /** A little more than the maximum duration of a round. */
 const PROMPT_MS = 5000
-/** If there are more, addresses that are no longer probed are removed. */
+/** The number of addresses in `seenUp` above which those that are no longer probed are removed. */
 const SEEN_UP_MAX = 50_000
 const GONE_MAX = 1000
 const NOTHING: ReadonlySet<string> = new Set()

@@ -1,8 +1,9 @@
 import { addToScore, type FailureScore, failureIn, type Pace, type Sample, type SampleCount } from '@windrose/health'
 import type { Timing } from '@windrose/system'
 
+/** What `Scores` keeps across a restart. */
 export interface ScoresMemory {
-  /** By the id of the target. Clean targets have none. */
+  /** The scores by the id of the target. Clean targets have none. */
   readonly scores?: Readonly<Record<string, FailureScore>> | undefined
   /** The ids of the targets whose quick samples are paused. After a restart, the pause begins again. */
   readonly paused?: readonly string[] | undefined
@@ -44,7 +45,7 @@ export class Scores {
     return true
   }
 
-  /** For a target that may limit its rate: regular samples have not confirmed what quick ones found. */
+  /** Pauses the quick samples of a target that may limit its rate: regular samples have not confirmed what quick ones found. */
   pause(id: string): void {
     this.#pausedAt.set(id, this.#clock.monotonicMs())
   }
@@ -53,7 +54,7 @@ export class Scores {
     return this.#clock.monotonicMs() - (this.#pausedAt.get(id) ?? Number.NEGATIVE_INFINITY) < PAUSE_MS
   }
 
-  /** For a target whose check has got another timing. */
+  /** Copies the score to a target whose check has got another timing. */
   inherit(id: string, earlier: string): void {
     if (this.#scores.has(earlier)) this.#scores.set(id, this.#scores.get(earlier)!)
     if (this.#pausedAt.has(earlier)) this.#pausedAt.set(id, this.#pausedAt.get(earlier)!)
@@ -75,4 +76,5 @@ export class Scores {
   }
 }
 
+/** For how long the quick samples of a target are paused. */
 export const PAUSE_MS = 3_600_000

@@ -156,7 +156,7 @@ function listenersOf({ listen, proxyProtocol }: AnsweringOptions): readonly List
   return [...listen, ...proxyProtocol.listen.map((address) => ({ ...address, proxies }))]
 }
 
-/** Short enough that no client notices. */
+/** How long a thread rests when it yields the processor, in microseconds. No client notices that. */
 const REST_US = 200
 
 /** Lowers the limit on TCP connections if the process may not open enough descriptors. */

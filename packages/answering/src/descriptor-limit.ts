@@ -31,7 +31,7 @@ export function connectionShares(limit: number): { readonly tcp: number; readonl
 const RELOAD = 192
 const MIN = 8
 
-/** Enough for everyone who watches one server. */
+/** The most connections to the control API. That is enough for everyone who watches one server. */
 const CONTROL_MAX = 256
 
 /** The descriptors that probes may take when `tcpConnections` are open for DNS, and all listeners of the control API are full. */
@@ -40,5 +40,5 @@ export function descriptorsForProbes(limit: number, tcpConnections: number, list
   return Math.max(0, Math.min(PROBES_MAX, limit - 2 * RELOAD - Math.min(tcp, tcpConnections) - listeners * control))
 }
 
-/** A kept TLS connection takes about 50 kB. */
+/** The most descriptors for probes. A kept TLS connection takes about 50 kB. */
 const PROBES_MAX = 40_000

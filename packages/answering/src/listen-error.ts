@@ -14,7 +14,7 @@ export class ListenError extends Error {
   }
 }
 
-/** `127.0.0.1:53`, `[::1]:53`. */
+/** Formats an address with its port: `127.0.0.1:53`, `[::1]:53`. */
 export function formatListenAddress({ address, family, port }: ListenAddress): string {
   return family === 6 ? `[${address}]:${port}` : `${address}:${port}`
 }

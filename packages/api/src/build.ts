@@ -4,7 +4,7 @@ export interface Build {
   readonly commit?: string | undefined
 }
 
-/** `1.2.3 (3f9c2a71b0de)` */
+/** Formats a build as `1.2.3 (3f9c2a71b0de)`. */
 export function formatBuild({ version, commit }: Build): string {
   return commit === undefined ? version : `${version} (${commit})`
 }

@@ -8,7 +8,7 @@ export interface ApiClient<Options extends CallOptions = CallOptions> {
   call<Key extends CallableKey>(key: Key, ...rest: CallArguments<Key, Options>): Promise<Output<Key>>
 }
 
-/** A transport may have more options, all of them optional. */
+/** The options of one call. A transport may have more, all of them optional. */
 export interface CallOptions {
   /** Cancels the request. */
   readonly signal?: AbortSignal | undefined
@@ -20,6 +20,7 @@ export type Transport<Options extends CallOptions = CallOptions> = (
   options: Partial<Options>,
 ) => Promise<unknown>
 
+/** A request as a transport sends it. */
 export interface ApiRequest {
   readonly method: Method
   /** Escaped, and with the query. */

@@ -1,3 +1,4 @@
+/** How urgent a message is: a `page` wakes somebody, and a `ticket` waits for working hours. */
 export type Severity = 'page' | 'ticket'
 
 /** How people hear of one kind of problem, note or incident. Who hears of it depends on what each one is `about`. */
@@ -12,9 +13,9 @@ export interface KindRules {
   readonly togetherMs?: number
   /** Whether each subject has an alert of its own. A kind that may have thousands of subjects has one for all. */
   readonly groupBy: 'kind' | 'subject'
-  /** A server may need minutes after its start to find it again, and does not call it over until then. */
+  /** Whether a server may need minutes after its start to find it again. It does not call it over until then. */
   readonly isFoundLate: boolean
-  /** The platform repairs it, but it is in the status of each team that uses the site, zone or server. */
+  /** Whether it is in the status of each team that uses the site, zone or server, although the platform repairs it. */
   readonly isShownToTeams?: boolean
 }
 
@@ -254,22 +255,30 @@ const INCIDENTS = {
   isolated: { ...PAGE, groupBy: 'subject', delayMs: 10_000 },
 } satisfies Record<string, KindRules>
 
+/** The name of a kind of problem. */
 export type ProblemKind = keyof typeof PROBLEMS
+/** The name of a kind of note. */
 export type NoteKind = keyof typeof NOTES
+/** The name of any kind of problem, note or incident. */
 export type Kind = ProblemKind | NoteKind | keyof typeof INCIDENTS
 
-/** The one table that `status`, a team's view, tickets and pages read. A test holds the Prometheus rules to it. */
+/**
+ * The rules of every kind. It is the one table that `status`, a team's view, tickets and pages read. A test holds the Prometheus rules to
+ * it.
+ */
 export const KINDS: Readonly<Record<Kind, KindRules>> = { ...PROBLEMS, ...NOTES, ...INCIDENTS }
 
+/** The names of all kinds of problem. */
 export const PROBLEM_KINDS = Object.keys(PROBLEMS) as readonly ProblemKind[]
+/** The names of all kinds of note. */
 export const NOTE_KINDS = Object.keys(NOTES) as readonly NoteKind[]
 
-/** False for a kind of a later release. */
+/** Whether this release knows a kind. A later one may have more. */
 export function isKind(name: string): name is Kind {
   return Object.hasOwn(KINDS, name)
 }
 
-/** Undefined for a kind of a later release. */
+/** What to do about a kind of problem; undefined for a kind of a later release. */
 export function remedyOf(kind: string): string | undefined {
   return PROBLEMS[kind as ProblemKind]?.remedy
 }

@@ -37,11 +37,12 @@ export interface Route {
 /** Routes by method and path. The last parameter of a path may contain slashes. */
 export type Routes = Readonly<Record<`${Method} /${string}`, Route>>
 
+/** The methods of HTTP that routes use. */
 export type Method = 'GET' | 'POST' | 'PUT' | 'DELETE'
 
 /**
- * The schema of a response is a function, because only the OpenAPI document and tests need its value. Building all of them would add
- * 24 ms and 1.5 MB to the start of a server.
+ * A function that builds the schema of a response. Only the OpenAPI document and tests need its value. Building all of them would add 24 ms
+ * and 1.5 MB to the start of a server.
  */
 export type LazySchema = () => z.ZodType
 
@@ -51,6 +52,7 @@ export type BodyOf<Schema extends LazySchema> = Unchanged<z.output<ReturnType<Sc
 /** The type of a request as a client writes it; fields with defaults are optional. */
 export type Sent<Schema extends z.ZodType> = Unchanged<z.input<Schema>>
 
+/** A type with read-only fields at every level. */
 export type Unchanged<T> = { readonly [Key in keyof T]: Unchanged<T[Key]> }
 
 /** The components of the OpenAPI document, by name. `named` adds to them. */

@@ -9,7 +9,7 @@ export function grid(headings: readonly string[], rows: readonly (readonly strin
   return [headings, headings.map(() => '---'), ...rows].map((row) => `| ${row.map(plain).join(' | ')} |`).join('\n')
 }
 
-/** Names and reasons are the text of users: they must not become markup. */
+/** Escapes a text for Markdown. Names and reasons come from users, and must not become markup. */
 export function plain(text: string): string {
   return text.replace(/[\\`*_[\]<>|&~$]/g, '\\$&')
 }

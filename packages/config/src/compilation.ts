@@ -22,7 +22,7 @@ export interface Compilation {
   /** Has the zones of the compilation before. */
   readonly cache: BuildCache
   readonly problems: Problem[]
-  /** Fleet settings alone are read away from the servers, so keys and databases that only those have may be missing. */
+  /** Whether fleet settings alone are read away from the servers. Keys and databases that only those have may then be missing. */
   readonly isOffServer?: boolean
   /** Gets a hash of each secret file and key folder that is compiled, by absolute path. The reader does not have them. */
   readonly secrets?: Map<string, string>

@@ -21,18 +21,21 @@ export interface Configuration {
   readonly file: string
   /** The first 12 hexadecimal digits of a SHA-256 over all settings that the servers of a fleet share. */
   readonly revision: string
-  /** The same without comments and empty lines: equal for files and the revision that was made of them. Not of very large files. */
+  /**
+   * The same hash without comments and empty lines. It is equal for files and for the revision that was made of them. Very large files have
+   * none.
+   */
   readonly bareRevision?: string | undefined
   /** A hash of each machine setting of the file, by its key. */
   readonly machineDigests?: Readonly<Record<string, string>>
   /** The same without keys and maps of the machine. Only the own files of a server that takes revisions have it. */
   readonly textRevision?: string | undefined
-  /** For `compareSettings`. */
+  /** What it was made of, for `compareSettings`. */
   readonly settings: KeptSettings
   /** Absolute paths of all files that were read: the configuration, master files and their includes, files of networks. */
   readonly files: readonly string[]
   readonly listen: readonly SocketAddress[]
-  /** Left out if no listener is for the PROXY protocol. */
+  /** The listeners for the PROXY protocol, if there are any. */
   readonly proxyProtocol?: ProxyProtocol
   /** In file order; steering and client maps refer to sites by index. */
   readonly sites: readonly Site[]
@@ -51,9 +54,9 @@ export interface Configuration {
   readonly steeredTargets: ReadonlyMap<string, string | undefined>
   /** The names of such endpoints that are in a served zone, and do not exist there. */
   readonly missingTargets: ReadonlySet<string>
-  /** Row i is row i of the health table. */
+  /** The endpoints, by their rows in the health table. */
   readonly endpoints: readonly ConfiguredEndpoint[]
-  /** By service. */
+  /** What an endpoint of a source gets, by the index of its service. */
   readonly joinRules: readonly JoinRule[]
   /** `graceMs`: how long healthy endpoints stay after their source has dropped most of its list. */
   readonly sources: { readonly graceMs: number }
@@ -70,9 +73,9 @@ export interface Configuration {
   readonly transfers: readonly TransferredZone[]
   /** The keys that may send DNS UPDATE, of all zones. */
   readonly updates: readonly UpdateRule[]
-  /** Left out if there are none. */
+  /** The guarantees, if there are any. */
   readonly guarantees?: readonly Guarantee[]
-  /** Left out without the section `teams`. */
+  /** The teams; left out without the section `teams`. */
   readonly teams?: readonly Team[]
   /** If teams have files: the two hashes as the platform's files alone have them. */
   readonly platformHashes?: Pick<Configuration, 'revision' | 'bareRevision'>
@@ -82,7 +85,7 @@ export interface Configuration {
   /** The entries of `notify` with `format: heartbeat`. Left out if there are none. */
   readonly heartbeats?: readonly ReceiverUrl[]
   readonly server: ServerConfiguration
-  /** Absolute. */
+  /** The absolute path of the state directory. */
   readonly stateDir: string
   readonly health: HealthConfiguration
   readonly log: { readonly level: LogLevel }
@@ -140,6 +143,7 @@ export interface LoadReporting {
   readonly targets: readonly { readonly id: string; readonly family: ProbeTarget['family'] }[]
 }
 
+/** An endpoint with all that the configuration says about it: its services, its site and its checks. */
 export interface ConfiguredEndpoint {
   readonly endpoint: Endpoint
   /** Index of its service. */
@@ -177,6 +181,7 @@ export interface JoinRule
   readonly implied?: { readonly service: string; readonly names: readonly string[]; readonly isShared: boolean }
 }
 
+/** The section `geo`, compiled. */
 export interface GeoConfiguration {
   /** Absolute paths of MMDB files; the first one that has an address decides. */
   readonly databases: readonly string[]
@@ -191,8 +196,9 @@ export interface GeoConfiguration {
   readonly mapSpecs: readonly MapSpec[]
 }
 
+/** The section `control`, compiled. */
 export interface ControlConfiguration {
-  /** One at least. */
+  /** The addresses of the control API; one at least. */
   readonly listen: readonly SocketAddress[]
   /** For addresses that other machines can reach. Absolute paths. */
   readonly tls?: { readonly certFile: string; readonly keyFile: string }
@@ -267,6 +273,7 @@ type NotifyAddress =
     })
   | { readonly kind: 'command'; readonly command: string }
 
+/** The section `server`, compiled. */
 export interface ServerConfiguration {
   readonly udpThreads: number
   /** Names of the interfaces for AF_XDP. */

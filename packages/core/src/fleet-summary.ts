@@ -17,6 +17,7 @@ export function findDiffering(fleet: Fleet): readonly Peer[] {
   })
 }
 
+/** Whether a peer is voting, cut off or silent, in the words of the status. */
 export function peerState({ isAlive, body }: Peer): KnownAgentBody['state'] {
   if (!isAlive) return 'silent'
   return body.cut ? 'cut off' : 'voting'

@@ -58,10 +58,12 @@ export interface Mail {
   readonly text: string
 }
 
-/** A mail server gets at most so many milliseconds for one mail. */
+/** The longest time that a mail server gets for one mail. */
 export const MAIL_MS_MAX: number = 300_000
 
-/** A receiver has replied with a failure. Its own words are only in the message, so that every reader may see `summary`. */
+/**
+ * The error of a receiver that has replied with a failure. Its own words are only in the message, so that every reader may see `summary`.
+ */
 export class NoticeRefused extends Error {
   readonly summary: string
 
@@ -71,6 +73,7 @@ export class NoticeRefused extends Error {
   }
 }
 
+/** What a host needs to start a prober. */
 export interface ProberOptions {
   readonly name: string
   readonly vantage: string

@@ -87,4 +87,5 @@ export class Lifecycle {
   }
 }
 
+/** The longest time that the first answer waits for the work of `beforeFirstAnswer`. */
 export const FIRST_ANSWER_WAIT_MS = 2000

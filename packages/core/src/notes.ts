@@ -1,6 +1,7 @@
 import { KINDS, NOTE_KINDS, type NoteKind, type StatusBody } from '@windrose/api'
 import type { FoundNote } from '@windrose/fleet'
 
+/** A note with its kind. */
 export interface Note extends FoundNote {
   readonly kind: NoteKind
 }
@@ -37,6 +38,7 @@ function collect(lists: ReadonlyMap<NoteKind, List>): readonly Note[] {
   )
 }
 
+/** A note as the status shows it. */
 export function noteBody({ kind, about, message }: Note): StatusBody['notes'][number] {
   return { kind, service: about.services?.[0], team: about.team, about, message }
 }

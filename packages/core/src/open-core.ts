@@ -24,6 +24,7 @@ import type { Server, ServerBase, ServerOptions } from './server.ts'
 import { ServerRun } from './server-run.ts'
 import { TransitionLog } from './transition-log.ts'
 
+/** Opens what a server has before its first snapshot: its state directory and its log. */
 export function openBase({ host, lifecycle, log, compiled }: ServerOptions): ServerBase {
   const { stateDir } = compiled.configuration
   const damage = new DamagedState(stateDir, lifecycle.clock)

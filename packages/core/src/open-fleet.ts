@@ -94,6 +94,7 @@ function logVerdictChanges(
   }
 }
 
+/** Reads the saved state of the fleet; undefined if there is none, or it is damaged. */
 export function loadState({ stateFile, log }: ServerBase): RestoredFleet | undefined {
   const content = stateFile(STATE_FILE).load(log, { level: 'error' })
   return content && readSavedFleet(content)
@@ -104,4 +105,5 @@ export function openFleetState(disk: Disk, stateDir: string): StateFile {
   return openStateFile(disk, stateDir, STATE_FILE)
 }
 
+/** The name of the file with the verdicts and the overrides. */
 export const STATE_FILE = 'state.json'

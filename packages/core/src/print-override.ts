@@ -48,7 +48,7 @@ function fieldsOf({ id, target, action, author, reason }: Override): Readonly<Re
   return { override: id, target: formatOverrideTarget(target), action, author, reason }
 }
 
-/** `drain site:fra: kernel update` */
+/** Describes an override for people: `drain site:fra: kernel update`. */
 export function describeOverride(override: Override): string {
   return `${actionWords(printOverride(override))} ${formatOverrideTarget(override.target)}: ${override.reason}`
 }

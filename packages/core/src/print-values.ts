@@ -6,6 +6,7 @@ export function formatTime(timeMs: number): string {
   return new Date(Math.max(0, Math.min(timeMs, 8.64e15))).toISOString()
 }
 
+/** Like `formatTime`, but gives null for a missing time. */
 export function formatTimeOrNull(timeMs: number | undefined): string | null {
   return timeMs === undefined ? null : formatTime(timeMs)
 }
@@ -21,7 +22,7 @@ export function flattenProblem({ severity, position, message, hint, sourceLine }
   }
 }
 
-/** The same with an empty line of the file. Warnings end up in the logs of pipelines, and a line may have a secret. */
+/** Like `flattenProblem`, with an empty line of the file. Warnings end up in the logs of pipelines, and a line may have a secret. */
 export function flattenWarning(warning: Problem): ProblemBody {
   return flattenProblem({ ...warning, sourceLine: '' })
 }

@@ -1,6 +1,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import type { ServerBase } from './server.ts'
 
+/** A value that is kept in a state file of its own. */
 export interface SavedValue {
   /** What the file had at the start. It is not checked. */
   readonly loaded: unknown

@@ -71,6 +71,7 @@ export interface Server extends ServerBase {
   readonly notes: Notes
 }
 
+/** The parts that load files and other sources into the served state. */
 export interface Loader extends Omit<OpenedSources, 'served' | 'stop'> {
   /** New contents for zone files, by path. They are compiled, served and saved there. */
   readonly pendingZones: Value<FileContents>

@@ -12,6 +12,7 @@ export interface Transition {
   readonly reason: string
 }
 
+/** A verdict in the words of the log and the API. */
 export type VerdictWord = 'unknown' | 'up' | 'down' | 'flapping'
 
 /** The words for the values of `Verdict` of steering. */

@@ -45,6 +45,7 @@ const VIEWS: Readonly<Record<string, View>> = {
   service: { title: '', View: ServiceView },
 }
 
+/** The whole page: the menu, the search, the sign-in and the chosen view. */
 export function App(): JSX.Element {
   const session = useOwnSession()
   const isStranger = session.access === 'none'

@@ -33,6 +33,7 @@ export function useIsUnknown(team: string | undefined): boolean {
   return body?.teams.every(({ name }) => name !== team) ?? false
 }
 
+/** The view for a team that the server does not have. */
 export function UnknownTeam({ team }: { readonly team: string }): JSX.Element {
   return (
     <Answer isHurt={false} heading={`There is no team "${team}".`} lead="The platform may have renamed or removed it.">

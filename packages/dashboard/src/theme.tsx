@@ -8,6 +8,7 @@ export function applyTheme(): void {
   if (chosen !== null) root.dataset['theme'] = chosen
 }
 
+/** The button that switches between the light and the dark theme. */
 export function ThemeButton(): JSX.Element {
   const change = (): void => {
     const isDark = root.dataset['theme'] ?? (matchMedia('(prefers-color-scheme: dark)').matches ? 'dark' : 'light')

@@ -26,9 +26,9 @@ export interface Ask extends ServerAddress {
   readonly dnssecOk?: boolean
   /** Whether to set RD, as a client of a resolver does. */
   readonly isRecursive?: boolean
-  /** Default true. */
+  /** Whether to send an OPT record; true by default. */
   readonly hasEdns?: boolean
-  /** For UDP, and again for TCP. */
+  /** The time limit for UDP, and again for TCP. */
   readonly timeoutMs: number
   /** How often the query is sent over UDP within that time. Default 2. */
   readonly tries?: number
@@ -54,7 +54,7 @@ export async function askServer(question: Ask): Promise<Message> {
   return response
 }
 
-/** Undefined if the octets are not a response to the query. */
+/** Parses a response; undefined if the octets are not a response to the query. */
 function readResponse(
   query: Message,
   octets: Buffer,

@@ -11,6 +11,7 @@ export interface DnsClient {
   readonly systemResolvers: () => readonly ServerAddress[]
 }
 
+/** The DNS client that uses the machine's network and resolvers. */
 export const realDnsClient: DnsClient = {
   ask: askServer,
   // A new Resolver reads resolv.conf again, which the `getServers` of the module does not.

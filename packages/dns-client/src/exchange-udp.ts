@@ -3,9 +3,9 @@ import { NoResponse, type ServerAddress } from './server-address.ts'
 
 /** One query, and how to recognise its response. */
 export interface PendingQuery<T> {
-  /** Called for each transmission, because a signature contains the time. */
+  /** Composes the query. It is called for each transmission, because a signature contains the time. */
   readonly compose: () => Uint8Array
-  /** Returns undefined for a message that is not the response: the wait goes on. */
+  /** Reads a message. Returns undefined for one that is not the response: the wait goes on. */
   readonly read: (octets: Buffer) => T | undefined
   /** How long to wait after each transmission. */
   readonly waitsMs: readonly number[]
@@ -15,7 +15,7 @@ export interface PendingQuery<T> {
 interface UdpExchange<T> extends PendingQuery<T> {
   /** The source address. By default the system chooses. */
   readonly from?: string | undefined
-  /** Keeps trying while the port is closed, and does not keep the process alive. */
+  /** Whether to keep trying while the port is closed, without keeping the process alive. */
   readonly isBackground?: boolean
 }
 

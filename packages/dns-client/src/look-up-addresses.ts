@@ -4,17 +4,17 @@ import { ResolverFailure, type Resolvers } from './resolvers.ts'
 
 /** The addresses of a name in one family. */
 export interface AddressLookup {
-  /** In the order of the answer; empty if there are none. */
+  /** The addresses in the order of the answer; empty if there are none. */
   readonly addresses: readonly Uint8Array[]
   /** The shortest TTL of the addresses and of the CNAMEs before them, in seconds; Infinity without addresses. */
   readonly ttl: number
-  /** False for NXDOMAIN. */
+  /** Whether the name exists; false for NXDOMAIN. */
   readonly exists: boolean
 }
 
 /**
- * Follows CNAMEs, and takes only the addresses at the end of the chain. `client` is the subnet to resolve for (RFC 7871).
- * Rejects with a ResolverFailure.
+ * Looks up the addresses of a name. It follows CNAMEs, and takes only the addresses at the end of the chain. `client` is the subnet to
+ * resolve for (RFC 7871). Rejects with a ResolverFailure.
  */
 export async function lookUpAddresses(
   resolvers: Resolvers,

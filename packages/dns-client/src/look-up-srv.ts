@@ -11,7 +11,7 @@ interface SrvTarget {
 
 /** Where the SRV records of a name lead. */
 export interface SrvLookup {
-  /** Lowest priority first. An address comes once for each record that leads to it. */
+  /** The addresses of the targets, the lowest priority first. An address comes once for each record that leads to it. */
   readonly targets: readonly (SrvTarget & { readonly address: Uint8Array })[]
   /** The targets whose addresses are unknown, lowest priority first. */
   readonly unresolved: readonly (SrvTarget & { readonly failure: ResolverFailure })[]
@@ -82,7 +82,10 @@ function addressesIn(additionals: readonly Rr[]): ReadonlyMap<string, Addresses>
   return found
 }
 
-/** After `TIMEOUTS_MAX` timeouts the remaining hosts fail unasked: waiting for each would hold up the others for minutes. */
+/**
+ * Looks up the addresses of the targets. After `TIMEOUTS_MAX` timeouts the remaining hosts fail unasked: waiting for each would hold up the
+ * others for minutes.
+ */
 async function lookUpHosts(
   resolvers: Resolvers,
   hosts: readonly Name[],
@@ -105,7 +108,10 @@ async function lookUpHosts(
   return found
 }
 
-/** Some servers, such as Consul by default, shorten an answer over UDP to as few as three records without saying so. */
+/**
+ * Asks for the SRV records of a name, and makes sure to get all. Some servers, such as Consul by default, shorten an answer over UDP to as
+ * few as three records without saying so.
+ */
 async function askForAll(resolvers: Resolvers, name: Name): Promise<Message & Pick<SrvLookup, 'doubt'>> {
   const response = await resolvers.ask(name, Rtype.SRV)
   if (response.answers.length < 3) return response

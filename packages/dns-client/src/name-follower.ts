@@ -10,6 +10,7 @@ export interface LookupResult<Known> {
   readonly isIncomplete?: boolean
 }
 
+/** The timing of a `NameFollower`, and how it looks a name up. */
 export interface NameFollowerOptions<Known> {
   readonly clock: Pick<Clock, 'after' | 'monotonicMs'>
   /** The limits of the wait for a TTL. */
@@ -20,7 +21,7 @@ export interface NameFollowerOptions<Known> {
   readonly retriesFromStart?: boolean
   /** The most lookups that run at a time. Default: no limit. */
   readonly atOnce?: number
-  /** A failure is part of what is known. A rejection is a bug: it is left unhandled, and the name is looked up again. */
+  /** Looks a name up. A failure is part of what is known. A rejection is a bug: it is left unhandled, and the name is looked up again. */
   readonly lookUp: (last: Known, key: string) => Promise<LookupResult<Known>>
   /** Called after each lookup of a name that is still followed. */
   readonly onResult: (known: Known, before: Known, key: string) => void
@@ -69,7 +70,7 @@ export class NameFollower<Known> {
     this.#startDue()
   }
 
-  /** Undefined if the name is not followed. */
+  /** What is known of a name; undefined if it is not followed. */
   get(key: string): Known | undefined {
     return this.#names.get(key)?.known
   }

@@ -3,7 +3,7 @@ import type { Ask } from './ask-server.ts'
 import type { DnsClient } from './dns-client.ts'
 import { NoResponse, type ServerAddress } from './server-address.ts'
 
-/** No resolver had an answer. */
+/** Thrown when no resolver has an answer. */
 export class ResolverFailure extends Error {
   /** `silent`: nothing arrived in time. `unreachable`: the system reported an error. `limit`: too many records. Otherwise an rcode. */
   readonly code: string
@@ -27,7 +27,7 @@ export class Resolvers {
     this.#options = options
   }
 
-  /** NXDOMAIN is an answer. Rejects with the ResolverFailure of the resolver that got furthest. */
+  /** Asks the resolvers one question. NXDOMAIN is an answer. Rejects with the ResolverFailure of the resolver that got furthest. */
   async ask(qname: Name, qtype: number, client?: Ask['client'], tcp = false): Promise<Message> {
     let rejected: ResolverFailure | undefined
     let silent: ResolverFailure | undefined
@@ -62,7 +62,10 @@ async function askResolver(dns: DnsClient, question: Ask): Promise<Message> {
   return isSubnetRefused ? dns.ask({ ...question, client: undefined }) : response
 }
 
-/** A server that does not recurse sends a referral, which must not be taken for "no such record" (RFC 2308 section 2.2). */
+/**
+ * Whether a response answers the question. A server that does not recurse sends a referral, which must not be taken for "no such record"
+ * (RFC 2308 section 2.2).
+ */
 function isAnswer({ rcode, answers, authorities }: Message): boolean {
   if (rcode !== Rcode.NOERROR) return rcode === Rcode.NXDOMAIN
   const has = (rtype: number): boolean => authorities.some((record) => record.rtype === rtype)

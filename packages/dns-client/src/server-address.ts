@@ -1,5 +1,6 @@
 import { isIP } from 'node:net'
 
+/** The address and port of a name server. */
 export interface ServerAddress {
   /** An IP address. */
   readonly address: string
@@ -13,7 +14,7 @@ export function splitServerAddress(text: string): ServerAddress {
   return { address: text.slice(0, end).replace(/^\[|\]$/g, ''), port: Number(text.slice(end + 1)) }
 }
 
-/** No usable response arrived. The message names the server; `cause` is the error of the socket, if there was one. */
+/** Thrown when no usable response arrives. The message names the server; `cause` is the error of the socket, if there was one. */
 export class NoResponse extends Error {
   /** The reason, without the server. */
   readonly reason: string

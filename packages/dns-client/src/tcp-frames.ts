@@ -1,4 +1,4 @@
-/** Over TCP each message follows its length in two octets (RFC 1035 section 4.2.2). */
+/** Puts the length of a message in front of it, in two octets, as TCP needs it (RFC 1035 section 4.2.2). */
 export function frameMessage(message: Uint8Array): Buffer {
   const framed = Buffer.allocUnsafe(2 + message.length)
   framed[0] = message.length >>> 8

@@ -41,7 +41,7 @@ export function composeClientSubnet(subnet: ClientSubnet): Uint8Array {
   return data
 }
 
-/** Family, two octets; source and scope prefix length, one each. */
+/** The octets before the address: two for the family, and one each for the source and scope prefix lengths. */
 const HEADER_OCTETS = 4
 
 /** Length of an address by IANA address family number; family 0 has no address. */

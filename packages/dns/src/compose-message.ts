@@ -44,7 +44,7 @@ export function composeMessage(message: Message): Uint8Array {
   return writer.octets.slice(0, writer.position)
 }
 
-/** One for all messages: making a writer takes longer than composing most of them. */
+/** The writer for all messages: making one takes longer than composing most of them. */
 const WRITER = new Writer(new Uint8Array(0))
 
 /** The length that the message would have without compression and without its OPT record. */
@@ -57,7 +57,7 @@ function octetsAtMost({ questions, answers, authorities, additionals }: Message)
   return octets
 }
 
-/** Type, class, TTL and length of a record. */
+/** The octets of a record's type, class, TTL and length. */
 const RR_FIXED_OCTETS = 10
 
 /** Composes records until one does not fit; returns how many were written. */

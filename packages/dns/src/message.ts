@@ -27,6 +27,7 @@ export interface Message {
   readonly edns?: Edns
 }
 
+/** The question of a message (RFC 1035 section 4.1.2). */
 export interface Question {
   readonly qname: Name
   readonly qtype: number
@@ -45,6 +46,7 @@ export const HeaderFlag = {
   CD: 0x0010,
 } as const
 
+/** The length of a message's header (RFC 1035 section 4.1.1). */
 export const HEADER_OCTETS = 12
 /** Maximum length of a message: over TCP the length field has 16 bits (RFC 1035 section 4.2.2). */
 export const MESSAGE_OCTETS_MAX = 0xffff

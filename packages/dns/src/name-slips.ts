@@ -1,7 +1,7 @@
 import { isWithin, labelCount, type Name, ROOT } from './name.ts'
 import { formatName, NOT_ASCII, NOT_ASCII_HINT, readName } from './name-text.ts'
 
-/** What is legal in a name, and surely not meant. `text` was read as `name`. */
+/** Finds what is legal in a name, but surely not meant. `text` was read as `name`. */
 export function findNameSlips(text: string, name: Name, origin: Name): { message: string; hint: string }[] {
   const slips: { message: string; hint: string }[] = []
   if (lacksFinalDot(text, origin)) {

@@ -63,7 +63,9 @@ export function readFileName(text: string, origin: Name): Name | NameProblem {
   return readName(escaped, origin)
 }
 
+/** Matches a character outside printable ASCII. */
 export const NOT_ASCII: RegExp = /[^\x20-\x7e]/
+/** The hint for a name that has such a character. */
 export const NOT_ASCII_HINT = 'resolvers ask for the xn-- form of such a name'
 
 /**

@@ -9,8 +9,9 @@ export type Name = Uint8Array
 /** The root: one zero octet. */
 export const ROOT: Name = new Uint8Array(1)
 
-/** Limits of RFC 1035 section 2.3.4. */
+/** The longest name, in octets (RFC 1035 section 2.3.4). */
 export const NAME_OCTETS_MAX = 255
+/** The longest label, in octets (RFC 1035 section 2.3.4). */
 export const LABEL_OCTETS_MAX = 63
 
 /** Every octet in ASCII lower case; octets other than letters are unchanged (RFC 4343 section 3). */

@@ -111,5 +111,5 @@ function parseEdns(opt: Rr): Edns | string {
   }
 }
 
-/** One for all messages: making a writer takes longer than parsing most of them. */
+/** The writer for the rdata of all messages: making one takes longer than parsing most of them. */
 const SCRATCH = new Writer(new Uint8Array(RDATA_OCTETS_MAX))

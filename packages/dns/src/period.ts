@@ -1,4 +1,4 @@
-/** TTLs are at most 2^31 - 1 seconds (RFC 2181 section 8). */
+/** The largest TTL: 2^31 - 1 seconds (RFC 2181 section 8). */
 export const TTL_MAX = 0x7fffffff
 
 /**

@@ -10,7 +10,7 @@ import { Rclass } from './rclass.ts'
 export interface AskedQuestion {
   readonly qname: Name
   readonly qtype: number
-  /** 0 by default. */
+  /** The id of the message; 0 by default. */
   readonly id?: number
   /** The client subnet to send (RFC 7871); none by default. */
   readonly client?: Prefix | undefined

@@ -12,7 +12,7 @@ export class Reader {
   readonly start: number
   readonly end: number
   position: number
-  /** A read has failed: everything read since then is meaningless. */
+  /** Whether a read has failed: everything read since then is meaningless. */
   short = false
 
   constructor(octets: Uint8Array, start = 0, end: number = octets.length) {

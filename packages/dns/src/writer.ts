@@ -10,13 +10,13 @@ import { LOWER_CASE } from './name.ts'
 export class Writer {
   octets: Uint8Array
   position: number
-  /** Nothing is written at or beyond this index. */
+  /** The end of the room: nothing is written at or beyond this index. */
   limit: number
-  /** Something did not fit. */
+  /** Whether something did not fit. */
   full = false
   /** The offset of the message: compression pointers count from here. */
   #start: number
-  /** Open addressing: 1 + the offset of a name from `#start`, or 0. */
+  /** A hash table of written names, with open addressing: 1 + the offset of a name from `#start`, or 0. */
   readonly #slots = new Uint16Array(SLOTS)
   /** The slots in use, oldest first, so that a rollback can free the newest. */
   readonly #order = new Uint16Array(REMEMBERED)
@@ -175,11 +175,11 @@ export class Writer {
   }
 }
 
-/** Twice as many slots as names, so that a search stays short. */
+/** The size of the hash table: twice as many slots as names, so that a search stays short. */
 const SLOTS = 512
 const REMEMBERED = 256
-/** A pointer has 14 bits. */
+/** The first offset that no pointer can reach: a pointer has 14 bits. */
 const POINTER_END = 0x4000
 const NONE = -1
-/** 255 octets hold no more than 127 labels. */
+/** The most labels of a name: 255 octets hold no more than 127. */
 const LABELS_MAX = 127

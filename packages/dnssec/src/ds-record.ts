@@ -7,12 +7,12 @@ export function dsRdata(apex: Name, { dnskey }: Pick<ZoneKey, 'dnskey'>): Uint8A
   return Uint8Array.from(digestKey(apex, dnskey, 2))
 }
 
-/** Validating resolvers ignore DS records with an unknown digest type (RFC 6840 section 5.2). */
+/** Whether a DS record has a known digest type. Validating resolvers ignore all others (RFC 6840 section 5.2). */
 export function hasKnownDigest(ds: Uint8Array): boolean {
   return ds[3]! in DIGESTS
 }
 
-/** A validator needs all fields to match (RFC 4035 section 5.2). */
+/** Whether a DS record names a key. A validator needs all fields to match (RFC 4035 section 5.2). */
 export function isOfKey(ds: Uint8Array, apex: Name, dnskey: Uint8Array): boolean {
   return hasKnownDigest(ds) && digestKey(apex, dnskey, ds[3]!).equals(ds)
 }

@@ -15,6 +15,7 @@ export interface KeyForm {
   readonly secretOctets?: number
 }
 
+/** The form of the keys of each algorithm, by its number. */
 export const KEY_FORMS: Readonly<Record<number, KeyForm>> = {
   [Algorithm.RSASHA256]: rsa('sha256'),
   [Algorithm.RSASHA512]: rsa('sha512'),

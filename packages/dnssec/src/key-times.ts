@@ -15,10 +15,12 @@ export interface KeyTimes {
   readonly Delete?: number
 }
 
+/** The name of one of a key's dates. */
 export type KeyTime = keyof KeyTimes
 
 const NAMES: readonly KeyTime[] = ['Created', 'Publish', 'Activate', 'Inactive', 'Delete']
 
+/** The stage of its life in which a key is. */
 export type KeyState = 'not yet published' | 'published' | 'active' | 'retired' | 'deleted'
 
 /** The state of a key at a time. A key without dates is active. */
@@ -43,6 +45,7 @@ export function readTimes(lines: ReadonlyMap<string, string>): KeyTimes | { read
   return times
 }
 
+/** Formats the dates of a key as lines of a `.private` file. */
 export function formatTimes(times: KeyTimes): string {
   return NAMES.flatMap((name) => (times[name] === undefined ? [] : [`${name}: ${formatTime(times[name])}\n`])).join('')
 }

@@ -8,7 +8,7 @@ import { keyPrefix, readZoneKey, type ZoneKey, zoneOfKey } from './zone-key.ts'
 export interface KeyProblem {
   readonly problem: string
   readonly hint: string
-  /** The folder, or a file of a key, does not exist. */
+  /** Whether the folder, or a file of a key, does not exist. */
   readonly isMissing?: boolean
 }
 

@@ -5,7 +5,7 @@ import type { Chain } from './hold-keys.ts'
 /** The file in which a server keeps the chain of trust of each signed zone, for its next start. It has no keys. */
 export const CHAINS_FILE = 'chains.json'
 
-/** For a start, which has no server yet. A damaged file counts as missing. */
+/** Reads the saved chains for a start, which has no server yet. A damaged file counts as missing. */
 export function loadChains(disk: Disk, stateDir: string): ReadonlyMap<string, Chain> {
   const read = openStateFile(disk, stateDir, CHAINS_FILE).read()
   return readChains(read !== undefined && 'content' in read ? read.content['zones'] : undefined)
@@ -23,6 +23,7 @@ export function readChains(zones: unknown): ReadonlyMap<string, Chain> {
   )
 }
 
+/** Converts chains to the field `zones` of their file. */
 export function printChains(chains: ReadonlyMap<string, Chain>): object {
   return Object.fromEntries(
     chains

@@ -16,7 +16,7 @@ export interface ZoneSigning {
   readonly endsAt: number | undefined
 }
 
-/** Undefined if no key is active. */
+/** Computes how a zone is signed at a time. Undefined if no key is active. */
 export function signingOf(apex: Name, keys: readonly ZoneKey[], now: number): ZoneSigning | undefined {
   const inState = (...states: readonly string[]): ZoneKey[] =>
     keys.filter(({ times }) => states.includes(keyState(times, now)))

@@ -50,7 +50,7 @@ export class Fleet implements FleetView {
   #endpointIndex: EndpointIndex
 
   readonly replication: Replication
-  /** A feature shares its data with the other servers through this. */
+  /** The parts through which features share their data with the other servers. */
   readonly parts: Sharing
   readonly roster: Roster
   readonly overrides: FleetSet<Override>

@@ -14,9 +14,9 @@ export interface MapSpec extends OrderSpec {
   readonly rules: readonly MapRule[]
   /** Corrections of the distances, from real users. */
   readonly learnt?: LearntMap
-  /** Left out, all clients have the global view. */
+  /** Which clients get which view. By default all have the global view. */
   readonly views?: ViewSpec
-  /** Indexed by the `table` of geo steps; left out, there are none. */
+  /** The area tables, indexed by the `table` of geo steps. By default there are none. */
   readonly areas?: readonly AreaTable[]
 }
 
@@ -39,6 +39,7 @@ export interface MapRule {
 /** The phase of a rule that expires. */
 export type RulePhase = 'stands' | 'ends soon' | 'is over'
 
+/** The phase of a rule at a time, in epoch milliseconds. */
 export function phaseOf(
   { until, endsSoonFrom = until }: Pick<MapRule, 'until' | 'endsSoonFrom'>,
   now: number,
@@ -67,7 +68,7 @@ export function asksForPlaces({ sites, views = GLOBAL_VIEW, areas = [] }: MapSpe
   return sites.length > 0 || ofPlaces || views.countries.length > 0 || views.nearest.length > 0
 }
 
-/** Equal for specs that give the same map from the same databases at this time. */
+/** A key that is equal for specs that give the same map from the same databases at this time. */
 export function mapSpecKey(spec: MapSpec, now: number): string {
   const sites = [...spec.sites].sort((a, b) => a.index - b.index)
   const text = JSON.stringify([
@@ -83,7 +84,7 @@ export function mapSpecKey(spec: MapSpec, now: number): string {
   return hash('sha256', text, 'base64url')
 }
 
-/** Cached, with a short key: thousands of services may have the same thousands of rules. */
+/** A short key for a list of rules. It is memoized, because thousands of services may have the same thousands of rules. */
 function rulesKey(rules: readonly MapRule[], now: number): string {
   const known = rulesKeys.get(rules)
   if (known?.now === now) return known.key

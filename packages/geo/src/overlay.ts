@@ -29,7 +29,7 @@ export function overlay(trie: BinaryTrie, base: number, layer: Layer, reference:
   return trie.join(zero, overlay(trie, halfOf(trie, base, 1), layer, halfOf(layer.trie, reference, 1)))
 }
 
-/** Both halves of a leaf are the leaf itself. */
+/** The half of a node for bit 0 or 1. Both halves of a leaf are the leaf itself. */
 export function halfOf(trie: BinaryTrie, reference: number, bit: number): number {
   return reference < 0 ? trie.half(reference, bit) : reference
 }

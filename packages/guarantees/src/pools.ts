@@ -68,8 +68,8 @@ export function withFilledPools(service: Service, firstRow: number): Service {
 }
 
 /**
- * Equal for services that send the same clients to the same sites, so that a thousand alike take one proof. Where ties between
- * endpoints can matter, the name is part of it, because it breaks them.
+ * A key that is equal for services that send the same clients to the same sites, so that a thousand alike take one proof. Where ties
+ * between endpoints can matter, the name is part of it, because it breaks them.
  */
 export function shapeOf(service: Service, stateOf: (row: number) => number): string {
   const { name, index: _, pools, ...settings } = service
@@ -97,5 +97,5 @@ export function shapeOf(service: Service, stateOf: (row: number) => number): str
   return JSON.stringify([settings, shapes])
 }
 
-/** Up to this many endpoints of equal weight are all in some answer. */
+/** The most endpoints of equal weight that are all sure to be in some answer. */
 const UNSAMPLED_MAX = 64

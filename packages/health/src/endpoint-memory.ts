@@ -11,18 +11,19 @@ export interface EndpointMemory {
   readonly fellAt: LivedTime
   /** The endpoint counts as flapping until then, whatever the checks report. */
   readonly flapsUntil: LivedTime
-  /** Nobody votes on the endpoint, so its verdict is stale from then on. NO_END while somebody votes. */
+  /** When the verdict becomes stale, because nobody votes on the endpoint. NO_END while somebody votes. */
   readonly staleAt: LivedTime
   /** The verdict is from before the start of this process, and nobody has voted since. */
   readonly isRecalled: boolean
-  /** A probe has failed while the verdict was recalled. This outlasts the probe's result, which a changed check discards. */
+  /** Whether a probe has failed while the verdict was recalled. This outlasts the probe's result, which a changed check discards. */
   readonly isContradicted?: true
-  /** Of the verdict "down". `now`: the endpoint is alive, but passive. `before`: it was passive when it died. */
+  /** Qualifies the verdict "down". `now`: the endpoint is alive, but passive. `before`: it was passive when it died. */
   readonly passive?: 'now' | 'before' | undefined
   /** When it turned from up to passive, as long as it stays so. This is not saved. */
   readonly steppedDownAt?: LivedTime | undefined
 }
 
+/** The memory of an endpoint that has never had a verdict. */
 export const NO_MEMORY: EndpointMemory = {
   verdict: TargetState.none,
   turnedAt: LONG_AGO,
@@ -77,17 +78,21 @@ export function isAlive({ verdict, passive }: EndpointMemory): boolean {
   return verdict === TargetState.up || passive === 'now'
 }
 
-/** For an endpoint that has just fallen while an operator works on it. It gets a ramp, but comes no nearer to flapping. */
+/** Takes back the last fall of an endpoint that an operator works on. It gets a ramp, but comes no nearer to flapping. */
 export function withoutFall(memory: EndpointMemory, before: EndpointMemory): EndpointMemory {
   return { ...memory, falls: memory.falls - 1, flapsUntil: before.flapsUntil }
 }
 
-/** For a server that finds itself cut off: the missing votes and failed probes of the last moments were its own fault. */
+/**
+ * Takes back the latest doubts about an endpoint, for a server that finds itself cut off: the missing votes and failed probes of the last
+ * moments were its own fault.
+ */
 export function withoutDoubts(memory: EndpointMemory, now: LivedTime): EndpointMemory {
   const staleAt = isStale(memory, now) ? memory.staleAt : NO_END
   return staleAt === memory.staleAt && !memory.isRecalled ? memory : { ...memory, staleAt, isRecalled: false }
 }
 
+/** Whether nobody has voted on the endpoint for so long that its verdict is stale. */
 export function isStale({ staleAt }: EndpointMemory, now: LivedTime): boolean {
   return now >= staleAt
 }
@@ -114,6 +119,7 @@ export type SavedMemory = readonly [
   passive?: 'now' | 'before',
 ]
 
+/** Converts a memory to its format on disk. */
 export function saveMemory(memory: EndpointMemory, now: LivedTime): SavedMemory {
   const { verdict, turnedAt, falls, fellAt, flapsUntil } = memory
   const age = (at: LivedTime): number => Math.min(MAX_MS, Math.round(elapsedMs(at, now)))
@@ -123,6 +129,7 @@ export function saveMemory(memory: EndpointMemory, now: LivedTime): SavedMemory 
   return isStale(memory, now) ? [...saved, 1] : saved
 }
 
+/** Restores a memory from its format on disk. */
 export function loadMemory(saved: SavedMemory, now: LivedTime): EndpointMemory {
   const [verdict, turned, falls, fell, flapsFor, , stale, passive] = saved
   const staleAt = stale === 1 ? now : NO_END
@@ -143,5 +150,5 @@ export function loadMemory(saved: SavedMemory, now: LivedTime): EndpointMemory {
 const WINDOW_MS = 20 * 60_000
 const FIRST_MS = 15_000
 const LONGEST_MS = 10 * 60_000
-/** A week. Older events make no difference. */
+/** The largest age that is saved: a week. Older events make no difference. */
 const MAX_MS = 7 * 86_400_000

@@ -4,14 +4,14 @@
  */
 export interface FailureScore {
   readonly points: number
-  /** The points have reached UNRELIABLE by regular samples. This lasts until they are used up. */
+  /** Whether the points have reached UNRELIABLE by regular samples. This lasts until they are used up. */
   readonly isUnreliable: boolean
   /** The counts since the target was clean. Old probes weigh less. */
   readonly probes: number
   readonly failures: number
   /** The percentage that had failed when the points last rose, and at least 1. So it still describes the trouble after a repair. */
   readonly percent: number
-  /** Quick samples have had a part in the points. */
+  /** Whether quick samples have had a part in the points. */
   readonly isQuick?: true | undefined
   /**
    * Present from an early verdict on: the percentage at which quick samples reached UNRELIABLE. A burst does that too, and so does a
@@ -21,15 +21,15 @@ export interface FailureScore {
 }
 
 /**
- * `stalled`: the probe has passed, but its first attempt to connect has timed out. TCP hides most packet loss from one small request,
- * so this is the better sign of it.
+ * How one sample has ended. `stalled`: the probe has passed, but its first attempt to connect has timed out. TCP hides most packet loss
+ * from one small request, so this is the better sign of it.
  */
 export type Sample = 'passed' | 'stalled' | 'failed'
 
 /** Whether a sample is one of the schedule, or an extra one while its target is in doubt. */
 export type Pace = 'regular' | 'quick'
 
-/** Quick samples are many, so chance and one short trouble must spoil more of them. */
+/** The points that a sample adds. Quick samples are many, so chance and one short trouble must spoil more of them. */
 const POINTS: Readonly<Record<Pace, Readonly<Record<Sample, number>>>> = {
   regular: { passed: -8, stalled: 60, failed: 100 },
   quick: { passed: -8, stalled: 48, failed: 80 },
@@ -37,16 +37,19 @@ const POINTS: Readonly<Record<Pace, Readonly<Record<Sample, number>>>> = {
 const UNRELIABLE = 300
 const UNCONFIRMED = 120
 const POINTS_MAX = 350
-/** The counts reach back about fifty probes. */
+/** The factor by which the counts decay with each probe. They then reach back about fifty probes. */
 const KEPT = 0.98
 
-/** So many successes make up for one failure. */
+/** How many successes make up for one failure. */
 export const PASSES_FOR_A_FAILURE: number = POINTS.regular.failed / -POINTS.regular.passed
 
-/** After this many successes in a row, any target is clean. */
+/** How many successes in a row make any target clean. */
 export const PROBES_TO_CLEAN: number = Math.ceil(POINTS_MAX / -POINTS.regular.passed)
 
-/** Returns undefined if the target is clean. After a verdict, quick samples that were still running change nothing. */
+/**
+ * Adds a sample to a score. Returns undefined if the target is clean. After a verdict, quick samples that were still running change
+ * nothing.
+ */
 export function addToScore(
   score: FailureScore | undefined,
   sample: Sample,

@@ -2,7 +2,7 @@ import type { Check } from './checks/check.ts'
 import { TargetState } from './target-state.ts'
 import type { ProbeResult } from './targets/probe-result.ts'
 
-/** The state of one target as seen by one reporter. */
+/** The state of one target as seen by one reporter, with the counters of its hysteresis. */
 export interface RiseFall {
   readonly state: TargetState
   /** Successes in a row: counted against `rise` while down, and against `tolerant` while failing. */
@@ -13,7 +13,7 @@ export interface RiseFall {
   readonly blind: number
 }
 
-/** Before the first result. */
+/** The state before the first result. */
 export const UNSEEN: RiseFall = { state: TargetState.none, successes: 0, failures: 0, blind: 0 }
 
 /** The part of a check that the state machine needs. */

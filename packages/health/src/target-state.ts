@@ -9,6 +9,7 @@ export const TargetState = {
 } as const
 export type TargetState = (typeof TargetState)[keyof typeof TargetState]
 
+/** Whether a state counts as up, which "failing" does. */
 export function isUpState(state: number): boolean {
   return (state & 1) === 1
 }

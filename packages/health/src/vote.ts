@@ -3,7 +3,7 @@ import { isUpState, TargetState } from './target-state.ts'
 /** The report of a reporter with a vote: it has written something new within SILENCE_MS, and is not cut off. */
 export interface Vote {
   readonly vantage: string
-  /** By position of the target. */
+  /** Its state of each target, by position. */
   readonly states: Uint8Array
 }
 
@@ -17,8 +17,8 @@ export interface Votes {
 }
 
 /**
- * Each vantage has one vote, however many reporters it has: first the reporters of each vantage are counted, then the vantages.
- * If no reporter knows the state of any target, this server's own checks decide, unless they see nothing up.
+ * Counts the votes for every target. Each vantage has one vote, however many reporters it has: first the reporters of each vantage are
+ * counted, then the vantages. If no reporter knows the state of any target, this server's own checks decide, unless they see nothing up.
  */
 export function countVotes(votes: readonly Vote[], own: Uint8Array): Votes {
   const places = new Map<string, Uint8Array[]>()
@@ -90,8 +90,9 @@ function countAll(rows: readonly Uint8Array[], targets: number): Uint8Array {
 }
 
 /**
- * Up needs more than half of the votes. A tie is down, because a wrong "down" only sends users further away, while a wrong "up"
- * sends them to a dead endpoint. The state is "failing" if it would be down once all reporters with a recent failure voted down.
+ * The state that a number of votes give. Up needs more than half of the votes. A tie is down, because a wrong "down" only sends users
+ * further away, while a wrong "up" sends them to a dead endpoint. The state is "failing" if it would be down once all reporters with a
+ * recent failure voted down.
  */
 function majorityOf(ups: number, downs: number, failing: number): TargetState {
   if (ups + downs === 0) return TargetState.none

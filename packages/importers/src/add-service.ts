@@ -4,10 +4,11 @@ import { entryName } from './names.ts'
 import type { Areas, Draw, Plan, PlannedEndpoint, SiteSelection } from './plan.ts'
 import { familyOf, isSingle, rivalKey, simplifyPlan, styleKey } from './simplify-plan.ts'
 
+/** What an importer says about a service that it wants to add. */
 export interface ServiceRequest {
   /** The wanted name; it gets a number if it is taken. */
   readonly name: string
-  /** See `ttlValue`. */
+  /** The service's `ttl`, as `ttlValue` makes it. */
   readonly ttl: YamlValue | undefined
   readonly origin: Origin
   /** The name of the service in the source. Equal services without such a name are merged. */
@@ -142,12 +143,12 @@ function stepOf({ by, sites }: SiteSelection, draws: readonly string[]): YamlVal
   return nearestStep(bias.size === 0 ? undefined : bias)
 }
 
-/** All programs that are imported from measure along great circles. */
+/** A `nearest` step. It measures along great circles, as all programs do that are imported from. */
 function nearestStep(bias?: YamlValue): YamlValue {
   return section({ nearest: section({ distance: 'great_circle', bias }) })
 }
 
-/** Clients of an area get only the sites of that area. */
+/** A `geo` step, in which the clients of an area get only the sites of that area. */
 function geoStep(by: Areas, all: readonly string[], draws: readonly string[]): Section {
   const areas = new Map<string, YamlValue>()
   for (const [area, { sites, byDistance, origin = {} }] of by) {

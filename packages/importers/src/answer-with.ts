@@ -11,12 +11,13 @@ import { familyOf, isSingle, simplifyPlan } from './simplify-plan.ts'
 export interface SteeredZone {
   readonly draft: Draft
   readonly apex: Name
-  /** Services by name. */
+  /** The `steer` section: the service of each name. */
   readonly steer: Section
   /** Records for the master file. */
   readonly lines: RecordLine[]
 }
 
+/** A name with the plan by which the source answers it. */
 export interface Answered {
   readonly owner: Name
   readonly plan: Plan | undefined

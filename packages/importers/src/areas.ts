@@ -11,6 +11,7 @@ const CONTINENTS: Readonly<Record<string, string>> = {
   SA: 'south-america',
 }
 
+/** The codes by which a source names an area. */
 export interface AreaCodes {
   readonly continent?: string | undefined
   readonly country?: string | undefined

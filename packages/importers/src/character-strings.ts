@@ -6,11 +6,12 @@ export function splitString(text: string): string {
   return octets.length <= STRING_MAX ? text : formatStrings(octets)
 }
 
-/** Prints any text as quoted strings of a master file. */
+/** Formats any text as quoted strings of a master file. */
 export function quoteStrings(text: string): string {
   return formatStrings([...Buffer.from(text)].map(formatOctet))
 }
 
+/** Formats one octet for a quoted string of a master file, with an escape where needed. */
 export function formatOctet(octet: number): string {
   if (octet < 0x20 || octet > 0x7e) return `\\${String(octet).padStart(3, '0')}`
   return String.fromCharCode(octet).replace(/["\\]/, '\\$&')
@@ -21,5 +22,5 @@ function formatStrings(octets: readonly string[]): string {
   return Array.from({ length }, (_, i) => `"${octets.slice(i * STRING_MAX, (i + 1) * STRING_MAX).join('')}"`).join(' ')
 }
 
-/** RFC 1035 section 3.3. */
+/** The most octets in one string of a record (RFC 1035 section 3.3). */
 const STRING_MAX = 255

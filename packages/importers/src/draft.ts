@@ -5,6 +5,7 @@ import type { Piece } from './piece.ts'
 
 /** A value of windrose.yaml. Mappings keep their order, even if keys look like numbers. */
 export type YamlValue = string | number | boolean | readonly YamlValue[] | Section | Noted
+/** A mapping of windrose.yaml. */
 export type Section = Map<string, YamlValue>
 
 /** The position of an entry in the source, with its comments there. */
@@ -42,7 +43,7 @@ export function valueKey(value: unknown): string {
   return JSON.stringify(value, (_, inner: unknown) => (inner instanceof Map ? [...inner] : inner)) ?? ''
 }
 
-/** A configuration under construction: importers fill it, and `finishDraft` checks and prints it. */
+/** A configuration under construction: importers fill it, and `finishDraft` checks and formats it. */
 export class Draft {
   readonly findings: Finding[] = []
   readonly listen: string[] = []
@@ -151,6 +152,7 @@ export class Draft {
   }
 }
 
+/** A master file under construction. */
 export interface ZoneFile {
   readonly apex: string
   /** The position of the zone in the source. */

@@ -21,7 +21,7 @@ export interface ImportedFile {
 /** The result of an import. Without files there was nothing to import, and the findings state why. */
 export interface ImportResult {
   readonly files: readonly ImportedFile[]
-  /** In the order of the source files, and by line within a file. */
+  /** The findings, in the order of the source files, and by line within a file. */
   readonly findings: readonly Finding[]
   /** The number of entries in each section of windrose.yaml. */
   readonly counts: Readonly<Record<'zones' | 'services' | 'checks' | 'sites', number>>
@@ -63,10 +63,13 @@ export async function finishDraft(draft: Draft, from: string): Promise<ImportRes
   throw new Error('could not produce a valid configuration')
 }
 
-/** Each round removes the errors that the last one revealed. Usually there are at most three. */
+/** The most rounds of checking and removing. Each round removes the errors that the last one revealed. Usually there are at most three. */
 const ROUNDS_MAX = 50
 
-/** gdnsd, PowerDNS and Route 53 vary the order of static addresses, and zones rely on that to spread their load. */
+/**
+ * Reports names with several static addresses, which windrose answers in a fixed order. gdnsd, PowerDNS and Route 53 vary the order of
+ * static addresses, and zones rely on that to spread their load.
+ */
 function reportFixedOrder(draft: Draft, { pieces }: ZoneFile): void {
   const addresses = pieces.flatMap(({ record, position }) =>
     record?.type === 'A' || record?.type === 'AAAA' ? { owner: record.owner, type: record.type, position } : [],
@@ -138,8 +141,8 @@ function removeUnused({ sites, checks, services, zones, zoneFiles }: Draft): voi
 }
 
 /**
- * Prints a master file. Adds the SOA and NS records that some sources leave to a provider. If a record has lost the line above
- * it, from which it had its owner, the owner is written out.
+ * Composes a master file. Adds the SOA and NS records that some sources leave to a provider. If a record has lost the line above it, from
+ * which it had its owner, the owner is written out.
  */
 function printZone(draft: Draft, { apex, position, header, pieces }: ZoneFile): PrintedFile {
   const find = (type: string): Piece | undefined =>
@@ -181,7 +184,7 @@ function printZone(draft: Draft, { apex, position, header, pieces }: ZoneFile): 
 /** A name that can never exist: RFC 6761 section 6.4. */
 const NOBODY = 'ns.invalid.'
 
-/** A record with a warning may not be served, or not as it was meant. */
+/** Reports a warning of `check` as a finding. A record with a warning may not be served, or not as it was meant. */
 function reportWarning(draft: Draft, piece: Piece | undefined, { message, hint }: Problem): void {
   if (piece !== undefined) draft.toDo(piece.position, `${quote(piece.text)}: ${message}`, hint)
 }

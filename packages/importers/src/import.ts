@@ -7,6 +7,7 @@ import { readOctodns } from './octodns/read-octodns.ts'
 import { readPowerdns } from './powerdns/read-powerdns.ts'
 import { readRoute53 } from './route53/read-route53.ts'
 
+/** The programs that windrose imports from. */
 export type ImportSource = 'gdnsd' | 'route53' | 'octodns' | 'powerdns'
 
 interface Source {

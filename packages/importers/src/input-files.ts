@@ -4,6 +4,7 @@ import type { Position } from '@windrose/text'
 import { formatUnreadable, type Unreadable } from '@windrose/text'
 import type { Draft } from './draft.ts'
 
+/** The text of an input file. */
 export interface InputText {
   readonly text: string
 }
@@ -78,7 +79,7 @@ export function includeLimitProblem(depth: number, count: number): string | unde
   return count >= FILES_MAX ? `more than ${FILES_MAX} files are included` : undefined
 }
 
-/** As for master files that windrose serves. */
+/** The deepest nesting of includes, as for master files that windrose serves. */
 const DEPTH_MAX = 16
 
 const FILES_MAX = 10_000

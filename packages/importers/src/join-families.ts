@@ -44,7 +44,7 @@ export function joinAlike(one: Plan, other: Plan): Plan | undefined {
   return { ...one, sites }
 }
 
-/** A single endpoint fits any way of selection. */
+/** Joins two draws, if they select endpoints in the same way. A single endpoint fits any way of selection. */
 function joinDraws(one: Draw, other: Draw): Draw | undefined {
   const [style, rest] = isSingle(one.endpoints) ? [other, one] : [one, other]
   const isAlike = isSingle(rest.endpoints) || styleKey(one) === styleKey(other)

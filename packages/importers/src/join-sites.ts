@@ -54,14 +54,14 @@ interface Group {
   fixedSite: string | undefined
 }
 
-/** Weighted records become one pool, although their addresses may be at several sites. */
+/** Splits the pools of weighted records by site. Such records become one pool, although their addresses may be at several sites. */
 function splitMixedPools(draft: Draft): void {
   const pools = listPools(draft)
   const { byTarget } = groupPools(pools.filter((pool) => !canSplit(pool)))
   for (const pool of pools.filter(canSplit)) splitPool(draft, pool, (target) => byTarget.get(target))
 }
 
-/** Small pools come first, so that a pool with the addresses of two rival sites joins neither. */
+/** Groups the pools that share an address. Small pools come first, so that a pool with the addresses of two rival sites joins neither. */
 function groupPools(pools: readonly WrittenPool[]): { groups: Group[]; byTarget: Map<string, Group> } {
   const byTarget = new Map<string, Group>()
   const groups = new Set<Group>()
@@ -93,7 +93,7 @@ function createGroup(pools: WrittenPool[], fixedSite?: string): Group {
   return { pools, services: new Set(pools.map(({ service }) => service)), fixedSite }
 }
 
-/** A service has at most one pool at a site. */
+/** Whether two groups can share a site: a service has at most one pool at a site. */
 function canJoin(a: Group, b: Group): boolean {
   return a.services.isDisjointFrom(b.services) && (a.fixedSite === undefined || b.fixedSite === undefined)
 }

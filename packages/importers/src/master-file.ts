@@ -13,7 +13,7 @@ export interface Dialect {
   readonly restoresTtl: boolean
   /** Whether each file begins with the origin as owner. Otherwise an included file continues the last owner. */
   readonly beginsAtOrigin: boolean
-  /** Without $TTL a record has the TTL of the one before it, and the first record this one. */
+  /** The TTL of the first record without $TTL. Each later one has the TTL of the record before it. */
   readonly firstTtl?: string
   /** Whether the words of a TXT record without quotes are one string. Otherwise each is a string of its own. */
   readonly joinsWords?: boolean
@@ -30,7 +30,7 @@ interface Reading {
   readonly dialect: Dialect
   readonly pieces: Piece[]
   readonly files: IncludedFiles
-  /** That of $TTL. */
+  /** The TTL of the last $TTL directive. */
   ttl: string | undefined
   lastTtl: string | undefined
 }
@@ -130,9 +130,7 @@ interface WrittenRecord extends Pick<MasterRecord, 'owner' | 'isIndented' | 'ori
   readonly fileOrigin: Name
 }
 
-/**
- * Reads TTL and class in any order, the type, and the rdata. If a word has to be converted, the record is printed on one line.
- */
+/** Reads TTL and class in any order, the type, and the rdata. If a word has to be converted, the record is written on one line. */
 function readRecord(reading: Reading, written: WrittenRecord): Omit<Piece, 'position'> {
   const { apex, dialect } = reading
   const { words, isIndented, own, fileOrigin, ...names } = written
@@ -172,7 +170,7 @@ function joinWords(words: readonly Word[]): Word {
   return { ...words[0]!, text: spaced.join(''), quoted: true }
 }
 
-/** A server answers with the octets of its file. The new file is UTF-8, so octets that are not must be escaped. */
+/** Escapes the octets of a word that are not UTF-8. A server answers with the octets of its file, and the new file is UTF-8. */
 function withOctets(word: Word): Word {
   const text = word.text.replace(/\\[\0-\x7f]|\\?([\udc80-\udcff])/gu, (found, octet: string | undefined) =>
     octet === undefined ? found : formatOctet(octet.charCodeAt(0) - 0xdc00),

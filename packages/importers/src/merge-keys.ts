@@ -24,7 +24,10 @@ interface Mergeable<Value> {
   readonly entries: readonly (readonly [string, Value])[]
 }
 
-/** As in octodns/yaml.py, a later entry replaces an earlier one, merged or not. Of a list of mappings, the first one wins. */
+/**
+ * Resolves the merge keys of a mapping. As in octodns/yaml.py, a later entry replaces an earlier one, merged or not. Of a list of mappings,
+ * the first one wins.
+ */
 export function mergeEntries<Value extends Mergeable<Value>>(
   draft: Draft,
   written: Value['entries'],

@@ -10,7 +10,7 @@ export function entryName(wanted: string): string {
   return name.slice(0, NAME_MAX).replace(/[-.]+$/, '') || 'unnamed'
 }
 
-/** The same, with a number after it if the name is taken: `web`, `web-2`. */
+/** Like `entryName`, with a number after it if the name is taken: `web`, `web-2`. */
 export function freeName(wanted: string, isTaken: (name: string) => boolean): string {
   const name = entryName(wanted)
   for (let number = 1; ; number++) {

@@ -10,11 +10,12 @@ export interface Piece {
   readonly record?: MasterRecord
 }
 
+/** A parsed record of a master file. */
 export interface MasterRecord {
   readonly owner: Name
   /** Whether the line begins with a blank, so that it has the owner of the line above. */
   readonly isIndented: boolean
-  /** In capitals. */
+  /** The type, in capitals. */
   readonly type: string
   /** The TTL as written, or the one of $TTL; undefined if there is neither. */
   readonly ttl: string | undefined

@@ -8,7 +8,7 @@ import type { Area, Plan, PlanPart } from './plan.ts'
 export interface FindingSubject {
   readonly draft: Draft
   readonly position: Position
-  /** Such as `www.example.com A`. */
+  /** Its name and type, such as `www.example.com A`. */
   readonly name: string
 }
 

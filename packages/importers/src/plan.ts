@@ -19,6 +19,7 @@ export interface Draw extends NamedPlan {
   readonly site?: string
 }
 
+/** An endpoint of a plan. */
 export interface PlannedEndpoint {
   /** An address, or a name with its final dot. */
   readonly target: string
@@ -33,24 +34,26 @@ export interface PlannedEndpoint {
 
 /** Several sites, and the rule by which a client gets one. */
 export interface SiteSelection extends NamedPlan {
-  /** At random, one endpoint of each, in order, by distance, by latency, or by the client's area. */
+  /** How a client gets a site: at random by weight, one endpoint of each, in order, by distance, by latency, or by the client's area. */
   readonly by: 'weight' | 'each' | 'order' | 'distance' | 'latency' | Areas
   readonly sites: ReadonlyMap<string, PlanPart>
   /** Whether clients stay at their site even if it lacks their address family. */
   readonly keepsSite?: boolean
 }
 
+/** One site of a selection, with its own plan. */
 export interface PlanPart {
   readonly plan: Plan
-  /** For a choice by weight. 0: only if nothing else is up. */
+  /** Its weight, in a choice by weight. With 0 it serves only if nothing else is up. */
   readonly weight?: number
-  /** For a choice by distance, from -99 to 99. */
+  /** Its bias in a choice by distance, from -99 to 99. */
   readonly bias?: number
 }
 
-/** By area as in windrose.yaml: `country:DE`, `10.0.0.0/8`, `default`. */
+/** The sites of each area. The keys are as in windrose.yaml: `country:DE`, `10.0.0.0/8`, `default`. */
 export type Areas = ReadonlyMap<string, Area>
 
+/** The sites that the clients of one area get. */
 export interface Area {
   /** The only sites for clients of the area, most preferred first. */
   readonly sites: readonly string[]

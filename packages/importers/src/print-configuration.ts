@@ -5,8 +5,7 @@ import { Document, isMap, isScalar, isSeq, type Node, Pair, parseDocument, type 
 import { Noted, type Section, valueKey, type YamlValue } from './draft.ts'
 
 /**
- * Prints windrose.yaml. Values that are short and have no comments are printed on one line; long lists that repeat become YAML
- * aliases.
+ * Formats windrose.yaml. Values that are short and have no comments are written on one line; long lists that repeat become YAML aliases.
  */
 export function formatConfiguration(root: Section, title: string): string {
   const document = new Document({})
@@ -81,7 +80,7 @@ function isLong(value: YamlValue): boolean {
   return Array.isArray(value) && value.some(isLong)
 }
 
-/** A comment must fit on one line, but the source may contain any text. */
+/** Puts any text of the source on one line, as a comment needs it. */
 function oneLine(text: string): string {
   return text.replace(/[\p{Cc}\p{Zl}\p{Zp}]+/gu, ' ').trim()
 }

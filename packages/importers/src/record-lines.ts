@@ -8,15 +8,15 @@ import type { Piece } from './piece.ts'
 /** A record from a source that is not a master file, with its comments there. */
 export interface RecordLine extends Origin {
   readonly owner: Name
-  /** Seconds. */
+  /** The TTL in seconds. */
   readonly ttl: number
   readonly type: string
-  /** In presentation format. Names are absolute, but the final dot may be missing. */
+  /** The rdata in presentation format. Names are absolute, but the final dot may be missing. */
   readonly rdata: string
   readonly position: Position
 }
 
-/** Prints records for a master file, with their most common TTL at the top. */
+/** Formats records for a master file, with their most common TTL at the top. */
 export function recordPieces(lines: readonly RecordLine[], apex: Name): { header: string; pieces: Piece[] } {
   const counts = new Map<number, number>()
   // An invalid TTL stays at its record, which is then refused.
@@ -43,7 +43,7 @@ export function createComments({ above = [], beside }: Origin): (own: Origin) =>
   }
 }
 
-/** Prints a record with names relative to the origin; the TTL is omitted if it is the usual one. */
+/** Formats a record with names relative to the origin; the TTL is omitted if it is the usual one. */
 export function recordPiece(line: RecordLine, origin: Name, usualTtl: number): Piece {
   const { owner, ttl, type, rdata, position, above = [], beside } = line
   const name = steeredName(owner, origin).padEnd(15)

@@ -30,7 +30,7 @@ interface SourceFile {
   readonly lines: readonly string[]
   /** Reads an included file; missing if the file includes none. */
   readonly include?: ((path: SourceValue) => SourceValue | undefined) | undefined
-  /** If its merge keys are numbered: the mappings that were merged so far. */
+  /** The mappings that were merged so far, if the merge keys of the file are numbered. */
   readonly merges?: Map<unknown, ReadonlyMap<string, SourceValue>> | undefined
 }
 
@@ -184,6 +184,7 @@ function readInDialect(
   return { ...(quoted === text ? read : readDocument(path, quoted)), hasMerges }
 }
 
+/** The position of the first character of a file. */
 export function startOf(file: string): Position {
   return { file, line: 1, column: 1 }
 }

@@ -19,7 +19,7 @@ export function formatAddress(address: Uint8Array): string {
   return address.length === 4 ? formatIpv4(address, 0) : formatIpv6(address)
 }
 
-/** Whether a printed address stands for all addresses of a machine: `0.0.0.0` or `::`. */
+/** Whether a formatted address stands for all addresses of a machine: `0.0.0.0` or `::`. */
 export function isWildcard(address: string): boolean {
   return address === '0.0.0.0' || address === '::'
 }
@@ -27,7 +27,7 @@ export function isWildcard(address: string): boolean {
 const ZERO = 0x30
 const HEX_GROUP = /^[0-9A-Fa-f]{1,4}$/
 
-/** One pass without making strings: a zone may have millions of addresses. */
+/** Reads an IPv4 address in one pass, without making strings: a zone may have millions of addresses. */
 function readIpv4(text: string): Address | undefined {
   const address = new Uint8Array(4)
   let at = 0
@@ -103,7 +103,7 @@ function longestZeroRun(groups: readonly number[]): { start: number; length: num
   return best
 }
 
-/** ::ffff:0:0/96, RFC 4291 section 2.5.5.2. */
+/** Whether an address is IPv4-mapped: in ::ffff:0:0/96 (RFC 4291 section 2.5.5.2). */
 function isMapped(address: Uint8Array): boolean {
   for (let i = 0; i < 10; i++) if (address[i] !== 0) return false
   return address[10] === 0xff && address[11] === 0xff

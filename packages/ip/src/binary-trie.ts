@@ -27,12 +27,12 @@ export class BinaryTrie {
     this.#children = new Int32Array(capacity * 2)
   }
 
-  /** Nodes made so far. */
+  /** The number of nodes made so far. */
   get size(): number {
     return this.#size
   }
 
-  /** The range whose lower half is `zero` and whose upper half is `one`. */
+  /** Joins two halves to one range. */
   join(zero: number, one: number): number {
     if (zero === one && zero >= 0) return zero
     const at = this.#size * 2
@@ -79,7 +79,7 @@ export class BinaryTrie {
     return this.join(zero, this.#withPrefix(one, prefix, leaf, depth + 1))
   }
 
-  /** Grows in large steps: unused memory costs only address space, but copying takes time. */
+  /** Grows the array of nodes in large steps: unused memory costs only address space, but copying takes time. */
   #grow(): void {
     const grown = new Int32Array(this.#children.length * 4)
     grown.set(this.#children)

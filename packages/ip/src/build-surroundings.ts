@@ -1,16 +1,16 @@
 import { BinaryTrie, type TrieRoots } from './binary-trie.ts'
 import { buildPrefixTrie } from './build-prefix-trie.ts'
 
-/** A prefix that is larger than a block can be a scope only if its leaves have at most so many different numbers. */
+/** The most different numbers in the leaves of a scope that is larger than a block. */
 export const SURROUNDINGS_MAX = 16
 
-/** Inside a block, a query reads at most so many leaves to widen its scope. */
+/** The most leaves that a query reads inside a block to widen its scope. */
 export const BLOCK_LEAVES_MAX = 32
 
 /** The number in the last word of a list. No leaf may have it. */
 export const END = 0xffffff
 
-/** In place of a scope: the block itself must be divided. */
+/** A marker in place of a scope: the block itself must be divided. */
 export const DIVIDED = 127
 
 /**
@@ -38,7 +38,10 @@ const COUNT = 2
 const NUMBERS = 3
 const LIST_WORDS = SURROUNDINGS_MAX + 1
 
-/** It works in flat arrays, because objects for all prefixes would keep the garbage collector busy. Unused memory costs only address space. */
+/**
+ * Builds the lists of `buildSurroundings`. It works in flat arrays, because objects for all prefixes would keep the garbage collector busy.
+ * Unused memory costs only address space.
+ */
 class SurroundingsBuilder {
   readonly #trie: BinaryTrie
   readonly #blocks = new BinaryTrie(1 << 17)
@@ -49,7 +52,7 @@ class SurroundingsBuilder {
   readonly #marks = new Int32Array(END)
   /** By depth + 1: the list of the prefix that is being written. */
   readonly #open = new Int32Array(34 * LIST_WORDS).fill(END)
-  /** The first list is that of all blocks without room: their queries read the leaves. */
+  /** The finished lists. The first list is that of all blocks without room: their queries read the leaves. */
   readonly #lists = new Uint32Array(END).fill((DIVIDED << 24) | END, 0, 1)
   #end = 1
 
@@ -57,7 +60,7 @@ class SurroundingsBuilder {
     this.#trie = trie
   }
 
-  /** Returns the position of the summary. */
+  /** Summarises the numbers below a reference. Returns the position of the summary. */
   summarise(reference: number, depth: number, deepest: number): number {
     if (reference >= 0 || depth === deepest || (depth >= 16 && this.#countDown(reference, BLOCK_LEAVES_MAX) >= 0)) {
       const block = this.#begin(0, 0)

@@ -3,9 +3,9 @@ import { maskAddress, type Prefix } from './prefix.ts'
 
 /** The client of a question, and the time. */
 export interface CodedClient {
-  /** Epoch milliseconds; codes have a resolution of one second. */
+  /** The time in epoch milliseconds; codes have a resolution of one second. */
   readonly at: number
-  /** At most a /24 or /56: a code shows where somebody is, not who it is. */
+  /** The client's network, at most a /24 or /56: a code shows where somebody is, not who it is. */
   readonly prefix: Prefix
   /** Whether this is the resolver's prefix, because it sent no client subnet. */
   readonly isResolver: boolean
@@ -25,7 +25,7 @@ export function formatClientCode({ at, prefix, isResolver }: CodedClient): strin
   return letters.replace(/....(?=.)/g, '$&-')
 }
 
-/** Undefined if the text is not a code or has a wrong letter. Case, spaces and hyphens do not matter. */
+/** Reads a client code. Undefined if the text is not a code or has a wrong letter. Case, spaces and hyphens do not matter. */
 export function readClientCode(text: string): CodedClient | undefined {
   const letters = text.toUpperCase().replace(/[\s-]/g, '').replace(/O/g, '0').replace(/[IL]/g, '1')
   const digits = [...letters].map((letter) => DIGITS.indexOf(letter))
@@ -42,7 +42,7 @@ export function readClientCode(text: string): CodedClient | undefined {
   return { at, prefix: { address, length }, isResolver: kind % 2 === 1 }
 }
 
-/** 2026-01-01: 29 bits of seconds are enough until 2043. */
+/** The epoch of the codes, 2026-01-01: 29 bits of seconds are enough until 2043. */
 const BEGIN_MS = 1_767_225_600_000
 const STEP_MS = 1000
 /** Crockford's base 32, without letters that look or sound alike. */

@@ -4,11 +4,12 @@ import { entryAt, findLeaf, firstEntry, leafLength, leafNumber, NODE_FLAG } from
 /** A prefix trie, and the class of each number in its leaves. Many tables can share one trie. */
 export interface ClassTable {
   readonly world: Uint32Array
-  /** From `buildSurroundings`. It may be empty if no two numbers have the same class. */
+  /** The result of `buildSurroundings`. It may be empty if no two numbers have the same class. */
   readonly surroundings: Uint32Array
   readonly classOf: Uint32Array
 }
 
+/** The class of an address. */
 export function findClass(
   { world, classOf }: Omit<ClassTable, 'surroundings'>,
   octets: Uint8Array,

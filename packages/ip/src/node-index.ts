@@ -56,7 +56,9 @@ function hashWords(words: Uint32Array, from: number, end: number): number {
   return Math.imul(hash, 0x2c1b3c6d) >>> 8
 }
 
-/** The bitmap determines the number of entries, so nodes that are equal up to the end of one of them are equal. */
+/**
+ * Whether two nodes are equal. The bitmap determines the number of entries, so nodes that are equal up to the end of one of them are equal.
+ */
 function equalWords(words: Uint32Array, known: number, node: number, end: number): boolean {
   for (let i = node; i < end; i++) if (words[known + i - node] !== words[i]) return false
   return true

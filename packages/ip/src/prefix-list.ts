@@ -6,6 +6,7 @@ import { findLeaf, leafNumber } from './prefix-trie.ts'
 /** A set of prefixes of both families, for testing whether an address is in one of them. */
 export type PrefixList = Uint32Array
 
+/** Builds a prefix list, on shared memory. */
 export function buildPrefixList(prefixes: readonly Prefix[]): PrefixList {
   const trie = new BinaryTrie()
   const roots = { ipv4: 0, ipv6: 0 }
@@ -16,7 +17,7 @@ export function buildPrefixList(prefixes: readonly Prefix[]): PrefixList {
   return buildPrefixTrie(trie, roots)
 }
 
-/** The address is in the first 4 or in all 16 octets. Without a list the result is false. */
+/** Whether an address is in a prefix list; false without a list. The address is in the first 4 or in all 16 octets. */
 export function isListed(list: PrefixList | undefined, address: Uint8Array, family: 4 | 6): boolean {
   return list !== undefined && leafNumber(findLeaf(list, address, 0, family)) === LISTED
 }

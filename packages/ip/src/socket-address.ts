@@ -35,6 +35,7 @@ export function readServerAddress(text: string): SocketAddress | undefined {
   return 'problem' in read || read.port === 0 ? undefined : read
 }
 
+/** Examples of a name server's address, for hints. */
 export const SERVER_EXAMPLE = 'for example 192.0.2.53, 192.0.2.53:5353 or "[2001:db8::53]:53"'
 
 /** Prints an address and a port, IPv6 in brackets. */

@@ -14,7 +14,7 @@ export interface Publication {
   /** With `hasOwnHosts`: the hosts in the spec. */
   readonly specHosts?: readonly string[]
   readonly weight: number
-  /** It is answered also without a ready pod. */
+  /** Whether it is answered also without a ready pod. */
   readonly scalesToZero: boolean
   /** What is wrong with the annotations. */
   readonly problems: readonly string[]
@@ -39,7 +39,7 @@ const KNOWN = [HOSTNAME, PUBLISH, WEIGHT, ADDRESS, SCALES_TO_ZERO]
 const WORDS_MAX = 100
 const NOTHING = { hosts: [], hasOwnHosts: false, weight: 1, scalesToZero: false, problems: [] }
 
-/** Undefined if the object is not annotated. An invalid value keeps that of `before`, the object's last version. */
+/** Reads the annotations of an object; undefined if it has none. An invalid value keeps that of `before`, the object's last version. */
 export function readPublication(
   kind: WatchedKind,
   manifest: Manifest,

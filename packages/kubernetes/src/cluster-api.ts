@@ -3,7 +3,7 @@ import https, { type RequestOptions } from 'node:https'
 import { allowDistantHosts, describeConnectionError } from '@windrose/system'
 import { printableText } from '@windrose/text'
 
-/** The API server has answered with an error. */
+/** An error with which the API server has answered. */
 export class ClusterRefusal extends Error {
   /** The HTTP status, also of an error within a watch. */
   readonly status: number

@@ -4,6 +4,7 @@ export const GATEWAY_GROUP = 'gateway.networking.k8s.io'
 /** The kinds that attach to listeners by host name. */
 export type HostRouteKind = 'HTTPRoute' | 'GRPCRoute' | 'TLSRoute'
 type RouteKind = HostRouteKind | 'TCPRoute' | 'UDPRoute'
+/** The kinds of Kubernetes object that the controller watches. */
 export type WatchedKind = 'Service' | 'Ingress' | 'EndpointSlice' | 'Gateway' | 'ListenerSet' | RouteKind
 
 interface Resource {

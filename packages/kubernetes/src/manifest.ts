@@ -34,10 +34,12 @@ export interface Manifest {
   readonly endpoints?: readonly { readonly conditions?: { readonly ready?: boolean } }[] | null
 }
 
+/** A status that has conditions. */
 export interface WithConditions {
   readonly conditions?: readonly { readonly type: string; readonly status: string }[]
 }
 
+/** Where a rule of an Ingress sends its requests. */
 export interface IngressBackend {
   readonly service?: { readonly name: string; readonly port?: { readonly name?: string } }
 }
@@ -49,11 +51,13 @@ interface ObjectRef {
   readonly name: string
 }
 
+/** A reference from a route to a Gateway or a ListenerSet, or to one of its listeners. */
 export interface ParentRef extends ObjectRef {
   readonly sectionName?: string
   readonly port?: number
 }
 
+/** A listener of a Gateway or a ListenerSet. */
 export interface GatewayListener {
   readonly name: string
   readonly port: number
@@ -65,6 +69,7 @@ export interface GatewayListener {
   }
 }
 
+/** A selector of Kubernetes for objects by their labels. */
 export interface LabelSelector {
   readonly matchLabels?: Readonly<Record<string, string>>
   readonly matchExpressions?: readonly {

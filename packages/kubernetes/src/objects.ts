@@ -24,6 +24,7 @@ export interface ClusterObject {
   readonly slice?: { readonly service: string; readonly hasReady: boolean }
 }
 
+/** An object that has annotations of windrose. */
 export type AnnotatedObject = ClusterObject & { readonly publication: Publication }
 
 /** Where requests go. */
@@ -35,7 +36,7 @@ export interface Backend {
   readonly service: string | undefined
 }
 
-/** Undefined if the object plays no part. `before` is its last version. */
+/** Reads what the controller keeps of an object; undefined if it plays no part. `before` is its last version. */
 export function readObject(kind: WatchedKind, manifest: Manifest, before?: ClusterObject): ClusterObject | undefined {
   const { apiVersion = KINDS[kind].apiVersions[0]!, metadata } = manifest
   const { namespace, name, uid } = metadata

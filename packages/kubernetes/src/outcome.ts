@@ -9,8 +9,8 @@ export interface ObjectOutcome {
 }
 
 /**
- * Undefined while the outcome is open. The reason is the worst of what has happened, and the message has all of it. `refused` has
- * the server's reasons, by `HOST` or by `HOST ADDRESS`.
+ * The outcome of an object; undefined while it is open. The reason is the worst of what has happened, and the message has all of it.
+ * `refused` has the server's reasons, by `HOST` or by `HOST ADDRESS`.
  */
 export function outcomeOf(
   { object, hosts, unready, addresses, problems, lack, isPending }: ObjectPlan,

@@ -51,8 +51,9 @@ export interface ClusterPlan {
 }
 
 /**
- * Objects with the same host add up. If they share an address, the highest weight counts, and one ready object is enough.
- * `formerHosts` has the names that objects last published, by uid: a route may get them only from its Gateway.
+ * Makes the lists of a cluster from its objects. Objects with the same host add up. If they share an address, the highest weight counts,
+ * and one ready object is enough. `formerHosts` has the names that objects last published, by uid: a route may get them only from its
+ * Gateway.
  */
 export function planLists(
   all: readonly ClusterObject[],

@@ -12,7 +12,7 @@ export interface KubeCluster {
   readonly 'insecure-skip-tls-verify'?: Maybe<boolean>
 }
 
-/** The same of a user. */
+/** The fields of a user that are not just passed on to the client library. */
 export interface KubeUser {
   readonly token?: Maybe<string>
   readonly tokenFile?: Maybe<string>

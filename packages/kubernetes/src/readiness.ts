@@ -4,8 +4,8 @@ import type { AnnotatedObject, Backend, ClusterObject } from './objects.ts'
 export type ReadinessOf = (object: AnnotatedObject, host: string) => boolean | undefined
 
 /**
- * An application is ready if one of its Services has a ready endpoint. A backend whose pods the controller cannot see counts as
- * ready, and is left to the checks. `seesSlices` tells whether `all` has the EndpointSlices of a namespace.
+ * Finds which applications are ready. One is if any of its Services has a ready endpoint. A backend whose pods the controller cannot see
+ * counts as ready, and is left to the checks. `seesSlices` tells whether `all` has the EndpointSlices of a namespace.
  */
 export function readReadiness(all: readonly ClusterObject[], seesSlices: (namespace: string) => boolean): ReadinessOf {
   const bySlices = new Map<string, boolean>()

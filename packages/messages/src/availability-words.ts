@@ -1,6 +1,6 @@
 import type { AvailabilityFiguresBody } from '@windrose/api'
 
-/** `99.95 %`, `99.999 %`, `no data`. It is rounded down, so only a time without any loss has `100 %`. */
+/** Formats an availability: `99.95 %`, `99.999 %`, `no data`. It is rounded down, so only a time without any loss has `100 %`. */
 export function availabilityWords(availability: number | null): string {
   if (availability === null) return 'no data'
   if (availability >= 1) return '100 %'
@@ -11,7 +11,7 @@ export function availabilityWords(availability: number | null): string {
   return `${(parts / 10 ** decimals).toFixed(decimals)} %`
 }
 
-/** `0 s`, `< 1 s`, `4 min 12 s`, `29 d 3 h`: a time that was lost or measured, in at most two units. */
+/** Formats a time that was lost or measured, in at most two units: `0 s`, `< 1 s`, `4 min 12 s`, `29 d 3 h`. */
 export function secondsWords(seconds: number): string {
   if (seconds > 0 && seconds < 1) return '< 1 s'
   const all = Math.round(seconds)
@@ -22,7 +22,7 @@ export function secondsWords(seconds: number): string {
 
 const UNITS = ['d', 'h', 'min', 's']
 
-/** `99.95 %, 43 s lost, last resort for 5 min, announced outage for 1 h, no data for 5 min` */
+/** Formats the figures of a service: `99.95 %, 43 s lost, last resort for 5 min, announced outage for 1 h, no data for 5 min`. */
 export function figuresWords(figures: AvailabilityFiguresBody): string {
   const { availability, lostSeconds, lastResortSeconds, announcedSeconds, noDataSeconds } = figures
   if (availability === null && announcedSeconds + lastResortSeconds === 0) return 'no data'
@@ -37,7 +37,7 @@ export function figuresWords(figures: AvailabilityFiguresBody): string {
     .join(', ')
 }
 
-/** The sentence that every view of these figures has. */
+/** The sentence that says how availability is estimated. Every view of the figures has it. */
 export function estimateWords({ estimatedBy }: { readonly estimatedBy: string }): string {
   return `Estimated for new connections from probes by ${estimatedBy}, not counted from real requests.`
 }

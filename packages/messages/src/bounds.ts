@@ -25,7 +25,7 @@ export function failoverTime(
   return { least: Math.min(cached.least, down.least), most: Math.min(cached.most, down.most) }
 }
 
-/** `35 s to 41 s`, `at least 3 min 2 s`. The bounds are rounded outwards, so that they stay true. */
+/** Formats a duration within bounds: `35 s to 41 s`, `at least 3 min 2 s`. The bounds are rounded outwards, so that they stay true. */
 export function lastedWords({ least, most }: Lasted): string {
   const low = secondsWords(Math.floor(least / 1000))
   if (most === Infinity) return least < 1000 ? 'an unknown time' : `at least ${low}`
@@ -41,7 +41,10 @@ function secondsWords(seconds: number): string {
     .join(' ')
 }
 
-/** `11:12:04 to 11:12:09`, `after 11:12:04`; with the date if it is not that of `day`, in epoch milliseconds. */
+/**
+ * Formats a time within bounds: `11:12:04 to 11:12:09`, `after 11:12:04`. It has the date if that is not the one of `day`, in epoch
+ * milliseconds.
+ */
 export function boundsWords({ earliest, latest }: BoundsBody, day: number): string {
   const from = earliest && clock(earliest, day)
   const to = latest && clock(latest, day)

@@ -10,7 +10,7 @@ export function connectedClientsWords(titles: readonly string[]): string {
   return `${formatList(titles)} still ${verb} with errors, so connected clients stay there unless ${proxy} them: see docs/connected-clients.md.`
 }
 
-/** The same for a whole status. Undefined if it has no such site. */
+/** The warning of `formatConnectedClients` for a whole status; undefined if it has no such site. */
 export function connectedClientsIn({ sites }: Pick<StatusBody, 'sites'>): string | undefined {
   const titles = sites.flatMap(({ title, respondsWithErrors }) => (respondsWithErrors ? title : []))
   return titles.length === 0 ? undefined : connectedClientsWords(titles)

@@ -23,10 +23,11 @@ export interface DrainOutlook {
   readonly missing?: readonly string[]
 }
 
+/** The heading and the first sentences about a drain. */
 export interface DrainHeadline {
   readonly heading: string
   readonly lead: string
-  /** The drain harms clients, at once or together with a booking. */
+  /** Whether the drain harms clients, at once or together with a booking. */
   readonly isRisky: boolean
 }
 

@@ -28,7 +28,7 @@ export function movedShare(moved: readonly { readonly share: number }[]): number
   return moved.reduce((sum, { share }) => sum + share, 0)
 }
 
-/** `25 % of recent queries of web rerouted, mostly to iad` */
+/** Says where the clients of a service went: `25 % of recent queries of web rerouted, mostly to iad`. */
 export function reroutedWords(service: string, { by, moved }: DestinationsBody): string {
   const [largest] = moved.toSorted((a, b) => b.share - a.share)
   if (largest === undefined) return `no ${WEIGHT_WORDS[by]} of ${service} rerouted`

@@ -73,7 +73,7 @@ const VERBS = {
   },
 } as const
 
-/** `is down for web, and has too few healthy endpoints for api`: what follows the name of a site. */
+/** Formats what follows the name of a site: `is down for web, and has too few healthy endpoints for api`. */
 export function extentWords(
   { down, partial, unreliable = new Set(), flapping = [] }: Extent,
   verb: keyof typeof VERBS = 'is',
@@ -90,12 +90,13 @@ export function extentWords(
     .join(', and ')
 }
 
-/** `went down for web`, or `went down` if the site is lost and all of it failed at once. */
+/** Formats a stage as `went down for web`, or as `went down` if the site is lost and all of it failed at once. */
 export function stageWords(stage: Stage, incident: IncidentBody, status: SiteFacts): string {
   const isWhole = isLost(incident, status) && stage.down.length === incident.services.length
   return isWhole ? VERBS.went.down : extentWords(stage, 'went')
 }
 
+/** The part of a status that tells whether a site is lost. */
 export type SiteFacts = Pick<StatusBody, 'sites' | 'causes' | 'team'>
 
 /** Whether a site has endpoints, and all fail now. */

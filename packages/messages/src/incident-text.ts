@@ -5,8 +5,8 @@ import { extentWords, presentExtent } from './incident-extent.ts'
 import { WEIGHT_WORDS } from './traffic-words.ts'
 
 /**
- * `site fra is down for web, api: timeout; 25 % of the recent queries of web go to iad, sin`, or how that ended. Sites have their
- * names unless `titleOf` gives them others.
+ * Formats an incident as `site fra is down for web, api: timeout; 25 % of the recent queries of web go to iad, sin`, or says how it ended.
+ * Sites have their names unless `titleOf` gives them others.
  */
 export function incidentText(incident: IncidentBody, titleOf: (site: string) => string = (site) => site): string {
   const { reason, firstFailureAt, upAt } = incident

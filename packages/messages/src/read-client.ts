@@ -5,7 +5,7 @@ export function isClientCode(text: string): boolean {
   return /^(?:[\da-z]{12}|[\da-z]{19})$/i.test(text.replace(/[\s-]/g, ''))
 }
 
-/** `DE` and `Germany` are short for `country:DE`. */
+/** Expands a client that is only a country: `DE` and `Germany` become `country:DE`. */
 export function withCountry(client: string): string {
   const country = /[.:\d]/.test(client) ? undefined : readCountry(client)
   return country === undefined ? client : `country:${country}`

@@ -25,7 +25,7 @@ export function reportSummary(report: IncidentReportBody): ReportSummary {
   }
 }
 
-/** A count that is an estimate, with two significant digits. */
+/** Formats a count that is an estimate, with two significant digits. */
 export function roughCount(count: number): string {
   return formatNumber(Number(count.toPrecision(2)))
 }

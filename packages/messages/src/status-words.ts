@@ -13,7 +13,7 @@ export function targetName(target: string): string {
   return target.replace(/^(site|service):/, '')
 }
 
-/** `drained`, or `drained for 25 % of its clients`. */
+/** Formats a drain as `drained`, or as `drained for 25 % of its clients`. */
 export function drainedWords({ share }: Pick<OverrideBody, 'share'>): string {
   return share === undefined ? 'drained' : `drained for ${formatWholePercent(share)} of its clients`
 }
@@ -39,7 +39,7 @@ export function countAlive({ up, passive = 0 }: Pick<SiteBody['endpoints'], 'up'
   return up + passive
 }
 
-/** `, 2 passive`, to follow a number of endpoints that are up. Empty if none is passive. */
+/** Formats `, 2 passive`, to follow a number of endpoints that are up. Empty if none is passive. */
 export function passiveWords({ passive = 0 }: Pick<SiteBody['endpoints'], 'passive'>): string {
   return passive === 0 ? '' : `, ${formatNumber(passive)} passive`
 }
@@ -62,7 +62,7 @@ export function rolloutOutcome({ kind, phase, aborted, first }: RolloutBody): st
   return `aborted and undone, because ${aborted?.by ?? 'a server'} reports: ${why}`
 }
 
-/** `a`, `a or b`, `a, b or c`: things that may be lost. With more than eight, the rest are counted. */
+/** Formats things that may be lost: `a`, `a or b`, `a, b or c`. With more than eight, the rest are counted. */
 export function listLosses(lost: readonly string[]): string {
   return formatList(lost, 8, 'or')
 }
@@ -100,7 +100,10 @@ export function shownNotes({ notes, problems }: Pick<StatusBody, 'notes' | 'prob
   return [...new Set([...shown.filter(({ kind }, i) => kind !== shown[i - 1]?.kind), ...shown])]
 }
 
-/** A sick site has a warning for each pool that clients have left. People read its incident, which names them all. */
+/**
+ * Whether a problem only repeats an incident. A sick site has a warning for each pool that clients have left, but people read its incident,
+ * which names them all.
+ */
 export function repeatsIncident(
   { kind, level, subject }: StatusBody['problems'][number],
   incidents: StatusBody['incidents'],

@@ -13,11 +13,12 @@ interface Counting {
   readonly questions: Float64Array
 }
 
-/** Cells that count questions: one per service, then one per zone. */
+/** The number of cells that count questions: one per service, then one per zone. */
 export function countQuestionCells({ services, zones }: Pick<Snapshot, 'services' | 'zones'>): number {
   return services.length + zoneCount(zones)
 }
 
+/** Counts the type of the question. */
 export function countType({ query }: Exchange, { counters }: Counting): void {
   counters[Counter.types + (query.qtype < TYPE_CELLS ? query.qtype : 0)]!++
 }

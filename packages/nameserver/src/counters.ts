@@ -48,7 +48,7 @@ export function counterOfRcode(rcode: number): number {
   return rcode <= 0xf ? Counter.rcodes + rcode : rcode === Rcode.BADVERS ? Counter.badvers : Counter.badcookie
 }
 
-/** Up to CAA. */
+/** The number of counters for the types of questions: all types up to CAA. */
 export const TYPE_CELLS = 258
 
 /** Cells of a thread's counter array. */

@@ -23,7 +23,7 @@ export class Exchange {
   readonly source: Uint8Array = new Uint8Array(16)
   readonly #sourceView: DataView = viewOf(this.source)
   family: 4 | 6 = 4
-  /** Over TCP a response may have up to 65,535 octets. */
+  /** Whether the query came over TCP. A response may then have up to 65,535 octets. */
   tcp = false
   /** Whether the client has made a connection, which proves its address. Without a proxy, this is the same as `tcp`. */
   isConnected = false
@@ -86,7 +86,7 @@ export function viewOf(octets: Uint8Array): DataView {
 class Reply {
   /** Prefix length for which the answer is valid (RFC 7871 7.2.1); 0 until steering sets it. */
   scope = 0
-  /** The source has reached its rate limit and gets no records over UDP. */
+  /** Whether the source has reached its rate limit, and gets no records over UDP. */
   isLimited = false
   /** Octets of the response's OPT; 0 if the query had none (RFC 6891 6.1.1). */
   optLength = 0

@@ -41,7 +41,7 @@ export function outgrowsCaches({ zones, maps }: Pick<Snapshot, 'zones' | 'maps'>
   return zones.octets >= LARGE_ZONES_OCTETS || (maps[0]?.world.byteLength ?? 0) >= LARGE_TRIE_OCTETS
 }
 
-/** About 20,000 names. */
+/** The size from which zones outgrow the caches: about 20,000 names. */
 const LARGE_ZONES_OCTETS = 2 << 20
-/** Twice the size of a map of countries. */
+/** The size from which a trie outgrows the caches: twice that of a map of countries. */
 const LARGE_TRIE_OCTETS = 8 << 20

@@ -79,7 +79,7 @@ function glanceAt(batch: PacketBatch, i: number, runtime: Runtime): number {
   return zone < 0 ? -1 : likelySlot(zones, zone, name)
 }
 
-/** Type and class. */
+/** The octets of a question's type and class. */
 const QUESTION_REST = 4
 /** Octets from the start of an OPT to its first option, and from there to the address of a client subnet. */
 const OPT_FIXED = 11

@@ -17,9 +17,9 @@ import { addExtendedError, InfoCode } from './wire/extended-error.ts'
 import { DROP, parseQuery } from './wire/parse-query.ts'
 import { mayTransfer } from './zone-copy.ts'
 
-/** Returned by `respond` if no response is sent. */
+/** The result of `respond` if no response is sent. */
 export const SILENCE = 0 as const
-/** Returned for an UPDATE with a valid signature. The packet is unchanged: the transport passes it to the main thread. */
+/** The result of `respond` for an UPDATE with a valid signature. The packet is unchanged: the transport passes it to the main thread. */
 export const RELAYED = -1 as const
 
 /**
@@ -104,7 +104,7 @@ function answerSigned(exchange: Exchange, runtime: Runtime, rcode: number): numb
   return answer.length
 }
 
-/** `key` has signed the query. */
+/** Answers a query that has been parsed. `key` has signed it. */
 function answerParsed(exchange: Exchange, runtime: Runtime, rcode: number, key?: TsigKey): number {
   const { query } = exchange
   const { protection } = runtime

@@ -24,15 +24,15 @@ export interface Ambient {
   readonly random: () => number
   /** COUNTER_CELLS cells, written only by this thread. */
   readonly counters: Float64Array
-  /** If undefined, there is no rate limit, and cookies are ignored. */
+  /** The memory of the rate limit and of cookies. Without it, there is no rate limit, and cookies are ignored. */
   readonly protection?: ProtectionMemory
   /** Records how answers are made, for `explain`. Usually undefined. */
   readonly journal?: Journal
-  /** If undefined, nothing is signed. Signatures need the guard's clock. */
+  /** Makes a signature. Without it, nothing is signed. Signatures need the clock of `protection`. */
   readonly sign?: Sign
-  /** If undefined, TSIG records are ignored. Needs the guard's clock. */
+  /** Checks a TSIG record. Without it, such records are ignored. It needs the clock of `protection`. */
   readonly checkTsig?: CheckTsig
-  /** If undefined, NOTIFY has no effect and UPDATE fails. */
+  /** The way to the main thread. Without it, NOTIFY has no effect and UPDATE fails. */
   readonly relay?: Relay
 }
 
@@ -104,7 +104,7 @@ export class Runtime {
     return this.#bodies.at(this.found.zone)
   }
 
-  /** Undefined if no zone is signed. */
+  /** The source of signatures; undefined if no zone is signed. */
   get signer(): Signer | undefined {
     return this.#signer
   }
@@ -162,7 +162,7 @@ export function ambientFrom(random: () => number): Ambient {
 
 /** The way to the main thread, for messages that a snapshot cannot answer. It is passed in because the answer path has no I/O. */
 export interface Relay {
-  /** A primary has announced that this zone has changed. */
+  /** Reports that a primary has announced a change of this zone. */
   notify(zone: Name): void
   /** Whether the main thread takes another UPDATE. */
   readonly hasRoom: boolean

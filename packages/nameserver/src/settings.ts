@@ -43,5 +43,5 @@ export interface SiteKey {
   readonly templates?: readonly { readonly suffix: string; readonly isGranted: boolean }[]
 }
 
-/** 1280 (the least IPv6 MTU) - 40 (IPv6) - 8 (UDP): a response this long is never fragmented. */
+/** The default UDP payload size: 1280 (the least IPv6 MTU) - 40 (IPv6) - 8 (UDP). A response this long is never fragmented. */
 export const UDP_PAYLOAD: number = 1232

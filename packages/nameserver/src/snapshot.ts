@@ -67,10 +67,10 @@ export interface Snapshot {
   readonly expired?: readonly boolean[]
   /** By zone: whether it gets SERVFAIL, because only other name servers have its DNSSEC keys. Undefined if none does. */
   readonly keyless?: readonly boolean[]
-  /** Undefined once the server has heard its fleet. */
+  /** What the fleet may know that this server does not; undefined once the server has heard its fleet. */
   readonly unheard?: Unheard
   readonly settings: ResponseSettings
-  /** Undefined if no zone is signed. */
+  /** The keys and signatures; undefined if no zone is signed. */
   readonly signing?: Signing
   /** The zones that other name servers may transfer; undefined if there are none. */
   readonly copies?: readonly ZoneCopy[]

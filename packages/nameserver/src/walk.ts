@@ -110,7 +110,10 @@ function prove(exchange: Exchange, runtime: Runtime): void {
   }
 }
 
-/** SERVFAIL is sent without the chain that led to it, so that nobody takes the partial answer for a complete one. */
+/**
+ * Writes an answer that is made of values. SERVFAIL is sent without the chain that led to it, so that nobody takes the partial answer for a
+ * complete one.
+ */
 function writeWhole(exchange: Exchange, runtime: Runtime, whole: Answer): number {
   if (exchange.query.dnssecOk && runtime.signer?.isSpent === true) {
     return writeTruncated(exchange, runtime, Rcode.NOERROR, AA)

@@ -30,7 +30,7 @@ export function drainAfterFall(
   return { id, target, action: 'drain', reason: reasonFor(target), author: HOLD_AUTHOR, createdAt: timeMs }
 }
 
-/** An override as it is shown where its addresses have another target. The reason of a hold has the command for that one. */
+/** An override with another target, to show it after its addresses were renamed. The reason of a hold gets the command for that target. */
 export function movedTo(made: Override, target: OverrideTarget): Override {
   if (formatOverrideTarget(target) === formatOverrideTarget(made.target)) return made
   const renamed = (service: string): string =>

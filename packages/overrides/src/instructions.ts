@@ -9,17 +9,17 @@ export interface Challenge extends Instruction {
   readonly expiresAt: number
 }
 
-/** A token of the control API was removed on one server, so all servers refuse it. */
+/** The removal of an API token on one server, so that all servers refuse it. */
 export interface Revocation extends Instruction {
   /** The hash of the token. */
   readonly sha256: string
 }
 
-/** An alert has ended. A server that gets only the end keeps it, because another one may have drained for the start. */
+/** The end of an alert. A server that gets only the end keeps it, because another one may have drained for the start. */
 export interface AlertEnd extends Instruction {
-  /** As in a FiringAlert. */
+  /** The `key` of the `FiringAlert`. */
   readonly key: string
-  /** Epoch milliseconds, by the clock of its sender. */
+  /** When it ended, in epoch milliseconds, by the clock of its sender. */
   readonly end: number
   readonly author: string
   /** When a drain for the alert would have expired. */

@@ -94,6 +94,7 @@ export function matchesOverride(target: OverrideTarget, endpointId: string, team
   return compileTarget(target, teamOf)(parseEndpointId(endpointId))
 }
 
+/** Compiles a target into a function that tests endpoints. */
 export function compileTarget(target: OverrideTarget, teamOf: TeamOf): (endpoint: EndpointId) => boolean {
   const service = 'service' in target ? compileGlob(target.service) : isAny
   const site = 'site' in target ? compileGlob(target.site) : isAny

@@ -6,20 +6,20 @@ export interface Override extends Instruction {
   readonly target: OverrideTarget
   /** `drain`: answered only if nothing else is up. `down`: never answered. `up`: answered whatever the checks report. */
   readonly action: 'drain' | 'down' | 'up'
-  /** Only of a partial drain: the clients that it moves, a whole percentage from 1 to 99. */
+  /** The clients that a partial drain moves, as a whole percentage from 1 to 99. */
   readonly percent?: number
   /** The drain of a site is a drill: any server clears it when another site is in trouble. */
   readonly drill?: boolean
-  /** Only of the drain of a deploy. */
+  /** For the drain of a deploy: what was wrong before it began. */
   readonly deploy?: BeforeDeploy
   /** The services whose outage is announced: while the override is in force, their failing answers page nobody. */
   readonly outage?: readonly string[]
-  /** Only of a drain that alerts hold. */
+  /** The alerts that hold this drain, if any do. */
   readonly alerts?: DrainAlerts
   readonly reason: string
   /** The override belongs to the team that this names (`teamOfAuthor`), or else to the platform. */
   readonly author: string
-  /** Only where a server shows it under the new names of its addresses: the entry that servers exchange and store. */
+  /** The entry that servers exchange and store. It is set only where a server shows the override under the new names of its addresses. */
   readonly made?: Override
 }
 
@@ -31,13 +31,13 @@ interface BeforeDeploy {
   readonly failing?: Readonly<Record<string, number>>
 }
 
-/** An override never changes, so the drain of a target is replaced by its next version whenever its alerts change. */
+/** The alerts that hold a drain. An override never changes, so the drain is replaced by its next version whenever they change. */
 export interface DrainAlerts {
   readonly version: number
   /** The ids of the versions that were in force before. */
   readonly replaces: readonly string[]
   readonly firing: readonly FiringAlert[]
-  /** Those that the version before had, and that have been resolved. */
+  /** The alerts of the version before that have been resolved. */
   readonly resolved: readonly FiringAlert[]
 }
 

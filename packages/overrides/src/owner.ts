@@ -5,7 +5,10 @@ import type { Override } from './override.ts'
 /** Who has made an override. A `hold` of manual failback belongs to the owner of the service, who may force the pool up. */
 export type Owner = 'platform' | 'team' | 'hold'
 
-/** Stores and state files have the owner only in the text of the author. It is read once, and kept beside the override. */
+/**
+ * Who has made an override. Stores and state files have the owner only in the text of the author. It is read once, and kept beside the
+ * override.
+ */
 export function ownerOf(override: Override): Owner {
   return OWNERS.getOrInsertComputed(override, () => readOwner(override))
 }
@@ -15,6 +18,7 @@ function readOwner(override: Override): Owner {
   return teamOfAuthor(override.author) === undefined ? 'platform' : 'team'
 }
 
+/** Whether an operator of the platform has made the override, and not a team or a manual failback. */
 export function isOfPlatform(override: Override): boolean {
   return ownerOf(override) === 'platform'
 }

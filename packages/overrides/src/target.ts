@@ -23,6 +23,7 @@ export interface OverridableNames {
   readonly nested?: ReadonlyMap<string, string>
 }
 
+/** A parsed target, or why the text is none. */
 export type OverrideTargetRead =
   /** `warning` is set if nothing known matches. */
   { readonly target: OverrideTarget; readonly warning?: string } | { readonly problem: string }
@@ -85,7 +86,10 @@ function readPrefixed(kind: 'site' | 'service', name: string, known: Overridable
   return warnOfNothing(kind === 'site' ? { kind, site: name } : { kind, service: name }, known)
 }
 
-/** A pool that is another service. Its endpoints are named after that service, and are the same wherever the service is used. */
+/**
+ * Reads a target that names a pool which is another service. Its endpoints are named after that service, and are the same wherever the
+ * service is used.
+ */
 function readNested(
   text: string,
   { inner, endpoint }: { readonly inner: string; readonly endpoint: string | undefined },

@@ -14,10 +14,11 @@ export const VERSION: string = '0.8.0'
 export const COMMIT: string = typeof WINDROSE_COMMIT === 'string' ? WINDROSE_COMMIT : 'unknown'
 
 /**
- * Differs between programs that may compile different client maps from the same input, which two builds of one commit can. Node is
- * part of it for its arithmetic and its Unicode tables. Undefined in code that is not bundled.
+ * A name for the code that compiles client maps. It differs between programs that may compile different maps from the same input, which two
+ * builds of one commit can. Node is part of it for its arithmetic and its Unicode tables. Undefined in code that is not bundled.
  */
 export const MAP_BUILD: string | undefined =
   typeof WINDROSE_COMPILER === 'string' ? `${WINDROSE_COMPILER} ${process.version} ${process.arch}` : undefined
 
+/** The version and the commit of this program. */
 export const BUILD: Build = { version: VERSION, commit: COMMIT }

@@ -3,6 +3,7 @@ import { addressAt, layoutOf } from './layout.ts'
 import { play } from './play.ts'
 import { INIT_CHECK } from './subjects/services/static-services.ts'
 
+/** The network and the number of endpoints in one count of false verdicts. */
 export interface LossyTrial {
   /** The share of packets that is lost. */
   readonly loss: number
@@ -19,6 +20,7 @@ export const LOSSY_TRIALS: readonly LossyTrial[] = [
   { loss: 0.3, endpoints: 8, forMs: HOUR_MS },
 ]
 
+/** The result of a trial in which only probes lose packets. */
 export interface FalseVerdicts {
   /** How often one server has logged an endpoint as down or flapping. */
   readonly verdicts: number
@@ -52,6 +54,7 @@ export async function countFalseVerdicts(trial: LossyTrial, hasDownAfter: boolea
   return { verdicts, probes }
 }
 
+/** Counts the false verdicts of a trial with and without `down_after`, and formats both. */
 export async function formatFalseVerdicts(trial: LossyTrial): Promise<string> {
   const without = await countFalseVerdicts(trial, false)
   const withKey = await countFalseVerdicts(trial, true)

@@ -38,6 +38,7 @@ export async function countMoves(seed: number, minutes: number): Promise<Readonl
   return moves
 }
 
+/** Counts the moves of one hour, and formats them as a line. */
 export async function formatMoves(seed: number): Promise<string> {
   const counts = [...(await countMoves(seed, 60))].map(([size, moves]) => `${moves} for a pool of ${size}`)
   return `seed ${seed}, moves between sites in an hour: ${counts.join(', ')}`

@@ -22,6 +22,7 @@ export interface Layout {
   readonly hasDownAfter?: boolean
 }
 
+/** The address that simulated machines use for their connectivity test. */
 export const CONTROL_SERVER = '192.0.2.1:53'
 
 /** The rest of the Internet: users, operators, control servers and the receiver of notices. It never fails. */
@@ -66,6 +67,7 @@ export function drawLayout(draw: Draw): Layout {
   return layoutOf(servers, { agents, stores, isSigned: draw.chance(0.25) })
 }
 
+/** Describes a layout in one line. */
 export function formatLayout({ servers, agents, stores, isSigned, hasDownAfter }: Layout): string {
   const members = [...servers, ...agents, ...stores].map(({ name, site }) => `${name} at ${site}`)
   return `${members.join(', ')}; entries are ${isSigned ? 'signed' : 'not signed'}${hasDownAfter ? '; checks have down_after' : ''}`

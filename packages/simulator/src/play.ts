@@ -4,6 +4,7 @@ import { Draw } from './draw.ts'
 import type { History } from './history.ts'
 import { type Breach, World } from './world/world.ts'
 
+/** The result of playing a history. */
 export interface Outcome {
   /** The first broken promise. */
   readonly breach: Breach | undefined
@@ -48,4 +49,5 @@ export async function play(
   return { breach: breaches[0], playedMs: timeline.now }
 }
 
+/** How often the judges are called, in simulated time. */
 export const JUDGE_MS = 500

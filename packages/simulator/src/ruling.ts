@@ -12,6 +12,7 @@ export type Line = `${Group}${number}` | `${Group}${number} ${string}`
  */
 export type Ruling = typeof KEPT | Exception | { readonly broken: string }
 
+/** The ruling for a sample in which the promise holds. */
 export const KEPT = 'kept'
 
 /** `how` is for the person who replays the history. */
@@ -24,6 +25,7 @@ export function brokenBy(flaw: string | false | undefined): Ruling {
   return flaw ? broken(flaw) : KEPT
 }
 
+/** Whether a ruling is the id of an exception. */
 export function isException(value: unknown): value is Exception {
   return typeof value === 'string' && value.startsWith('E')
 }

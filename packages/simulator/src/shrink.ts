@@ -9,6 +9,7 @@ export interface Failure {
   readonly breach: Breach
 }
 
+/** Returns the history with only these steps, by their numbers. */
 export function withSteps(history: History, kept: readonly number[]): History {
   return { ...history, steps: history.steps.filter((_, i) => kept.includes(i)) }
 }
@@ -33,6 +34,7 @@ export async function shrink(draw: () => History, breach: Breach): Promise<Failu
 /** Without some steps, the promise may break a little later. */
 const LATER_MS = 15_000
 
+/** Describes a broken promise, with the steps that lead to it. */
 export function formatFailure(history: History, { kept, breach }: Failure): string {
   const line = (at: number, text: string): string => `${formatTime(at).padStart(8)}  ${text}`
   return [

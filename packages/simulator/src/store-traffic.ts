@@ -4,14 +4,17 @@ import { play } from './play.ts'
 import { call, read } from './world/user.ts'
 import type { World } from './world/world.ts'
 
+/** The size of a fleet whose endpoints register with leases. */
 export interface LeasingFleet {
   readonly servers: number
   readonly leases: number
   readonly renewalMs: number
 }
 
+/** The largest fleet that the manual gives store traffic for. */
 export const LARGE_FLEET: LeasingFleet = { servers: 30, leases: 10_000, renewalMs: 120_000 }
 
+/** The store traffic that was measured for a fleet. */
 export interface Traffic extends LeasingFleet {
   /** Of the server that reads most. */
   readonly octetsPerSecond: number
@@ -80,6 +83,7 @@ export async function measureTraffic(fleet: LeasingFleet): Promise<Traffic> {
 const SERVICES = 7
 const AT_ONCE = 50
 
+/** Formats measured store traffic as one line. */
 export function formatTraffic({ servers, leases, renewalMs, octetsPerSecond, storeOctets }: Traffic): string {
   const fleet = `${leases} leases renewed every ${renewalMs / 1000} s, ${servers} servers`
   return `${fleet}: a server reads at most ${Math.round(octetsPerSecond / 1000)} kB/s from a store, which holds ${(storeOctets / 1e6).toFixed(1)} MB`

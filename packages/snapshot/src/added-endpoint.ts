@@ -5,7 +5,7 @@ import type { PoolId } from '@windrose/text'
 /** An address that a source adds to a pool. */
 export interface AddedEndpoint extends PoolId {
   readonly address: string
-  /** Default 1. */
+  /** Its weight; 1 by default. */
   readonly weight?: number
   readonly source: string
   /** The team that has listed it. It does not count in a service of another team. */

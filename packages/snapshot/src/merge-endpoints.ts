@@ -7,6 +7,7 @@ import type { CompiledEndpoint } from './compiled-endpoint.ts'
 import { AddedPlacer } from './place-added.ts'
 import { listUnprobedAliases, type Unprobed, withoutProbesByName, withoutReportsByName } from './team-networks.ts'
 
+/** A configuration with the endpoints of sources and the addresses of aliases. */
 export interface MergedEndpoints {
   readonly configuration: Configuration
   /** By row of the health table. */

@@ -43,7 +43,9 @@ export interface ServedOptions extends FileSourceOptions, Pick<Machine, 'clock' 
   readonly stopping: AbortSignal
 }
 
-/** The configuration of the files is not among these: `served` has it, together with all other sources. */
+/**
+ * The sources that `openServed` has opened. The configuration of the files is not among them: `served` has it, together with all others.
+ */
 export interface OpenedSources {
   readonly served: Served
   readonly aliases: AliasResolver

@@ -66,5 +66,7 @@ export class PoolNeeds {
   }
 }
 
-/** An endpoint that nobody renews goes when it has failed for so long. It outlasts a short failure, because nothing would bring it back. */
+/**
+ * For how long an endpoint that nobody renews may fail before it goes. It outlasts a short failure, because nothing would bring it back.
+ */
 export const FAILING_MS = 300_000

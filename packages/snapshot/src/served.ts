@@ -63,6 +63,7 @@ export function withAliases<T extends Pick<Compiled, 'configuration' | 'zones'>>
   return { ...compiled, configuration: mergeEndpoints(compiled.configuration, added, known).configuration }
 }
 
+/** All that the served state is made from. */
 export interface Sources {
   readonly files: Source<Compiled>
   readonly aliases: Source<Snapshot['aliases']>

@@ -20,7 +20,7 @@ export class ConfigurationRefused extends Error {
   }
 }
 
-/** `the configuration has 2 errors`. */
+/** Says how many errors a configuration has: `the configuration has 2 errors`. */
 export function countErrors(problems: readonly Problem[]): string {
   const errors = problems.filter((problem) => problem.severity === 'error').length
   return `the configuration has ${formatPlainCount(errors, 'error')}`

@@ -21,7 +21,7 @@ export function* steeredNames(zones: ZoneSet): Generator<{ readonly name: string
   }
 }
 
-/** The same with the names that only have records. Their `service` is -1. */
+/** Like `steeredNames`, with the names that only have records. Their `service` is -1. */
 export function* zoneNames(zones: ZoneSet): ReturnType<typeof steeredNames> {
   for (const image of openZones(zones)) {
     for (let node = 0; node < nodeCount(image); node++) {

@@ -3,15 +3,15 @@
  * services. A table gives each district its class; services with equal needs share it. Immutable.
  */
 export interface ClientMap {
-  /** Equal for maps that give every address the same class number, on any server and whatever its other maps are. */
+  /** A key that is equal for maps that give every address the same class number, on any server and whatever its other maps are. */
   readonly key: string
   /** The words of a prefix trie (`findClass` of @windrose/ip) with district numbers in its leaves. May lie on shared memory. */
   readonly world: Uint32Array
   /** The districts around each block of addresses, for wide ECS scopes (`findScope`). The same for all services, like `world`. */
   readonly surroundings: Uint32Array
-  /** By district. May lie on shared memory. */
+  /** The class number of each district. May lie on shared memory. */
   readonly classOf: Uint32Array
-  /** By class number; number 0 is UNPLACED. */
+  /** The classes, by number; number 0 is UNPLACED. */
   readonly classes: readonly ClientClass[]
 }
 

@@ -74,7 +74,7 @@ function decideIn(question: SteeringQuestion, nested: Service): Decision {
   return explained(inner, evaluate(inner))
 }
 
-/** An answer without addresses counts as a variant only if other variants have addresses. */
+/** Makes a decision of the results of the stages. An answer without addresses counts as a variant only if other variants have addresses. */
 function explained(question: SteeringQuestion, findings: Findings): Decision {
   const { outcome } = findings
   if (outcome.variants.length === 0 || outcome.variants.some(({ endpoints }) => endpoints.length > 0)) {
@@ -84,7 +84,7 @@ function explained(question: SteeringQuestion, findings: Findings): Decision {
 }
 
 /**
- * Writes the explanation only when it is read: few callers need it, and it takes longer than the decision. (This is a class
+ * A decision that writes its explanation only when it is read: few callers need it, and it takes longer than the decision. (This is a class
  * because an object literal with its own getters costs as much as everything else.)
  */
 class ExplainedDecision implements Decision {

@@ -2,11 +2,11 @@ import type { Endpoint } from './service.ts'
 
 /** One complete answer: its endpoints in the order in which they are written, and its share of all answers. */
 export interface Variant {
-  /** Empty if these clients are sent to a site without addresses of the family. With `turn`, only the first ANSWERS_MAX. */
+  /** Its endpoints; empty if these clients are sent to a site without addresses of the family. With `turn`, only the first ANSWERS_MAX. */
   readonly endpoints: readonly Endpoint[]
   /** Only if the answer is a whole circle: the position at which it begins. */
   readonly turn?: { readonly circle: Circle; readonly first: number }
-  /** 0 to 1; the shares of a decision sum to 1. */
+  /** Its share of the answers, 0 to 1. The shares of a decision sum to 1. */
   readonly share: number
   /** Index of the site that these clients prefer, if they are sent elsewhere because it is full or down. Only with `capacity`. */
   readonly from?: number
@@ -18,7 +18,7 @@ export interface Variant {
  */
 export interface Circle {
   readonly endpoints: readonly Endpoint[]
-  /** Of the endpoints and their order. */
+  /** A hash of the endpoints and their order. */
   readonly hash: number
 }
 
@@ -68,7 +68,10 @@ export function isAllDown(basis: Basis): boolean {
 
 /** What to answer, for how long, for which clients, and why: a distribution over whole answers, not a draw. */
 export interface Decision {
-  /** Empty when there is nothing to serve: then `empty` names that answer. Their number grows linearly with the endpoints. */
+  /**
+   * The possible answers. Their number grows linearly with the endpoints. The list is empty when there is nothing to serve: then `empty`
+   * names that answer.
+   */
   readonly variants: readonly Variant[]
   readonly empty: 'nodata' | 'servfail'
   /** How a variant is picked for one query: by a random draw, or by the client's place in a table of buckets. */
@@ -88,16 +91,17 @@ export interface Decision {
   readonly level: number
   /** On the basis `panic`: the share of these clients that the serving endpoints can carry. A service that nests this one reads it. */
   readonly carries?: number
-  /** Seconds, within the service's bounds. */
+  /** The TTL in seconds, within the service's bounds. */
   readonly ttl: number
   /** Whether another client class could get another decision. If not, the ECS scope is 0. */
   readonly dependsOnClient: boolean
   /** Epoch milliseconds at which time alone would change this decision; Infinity if it would not. */
   readonly validUntil: number
-  /** Written when it is read, from the same values as the answer. */
+  /** The explanation. It is written when it is read, from the same values as the answer. */
   readonly trace: readonly TraceLine[]
   /**
-   * Together with the endpoints of the variants: all endpoints of the family in the service and its nested services, each once.
+   * The endpoints that are in no answer. With those of the variants, they are all endpoints of the family in the service and its nested
+   * services, each once.
    */
   readonly leftOut: readonly LeftOut[]
 }
@@ -105,7 +109,7 @@ export interface Decision {
 /** The largest number that `answers` may be. Only an answer with all addresses is longer. */
 export const ANSWERS_MAX = 64
 
-/** Up to this many answers, a pool is small: it lists every order of its addresses, and BUCKETS are fine enough for it. */
+/** The most answers of a small pool. Such a pool lists every order of its addresses, and BUCKETS are fine enough for it. */
 export const FEW = 64
 
 /** Clients to which the same partial drains apply. */

@@ -5,5 +5,5 @@ export function mixHash(hash: number): number {
   return mixed ^ (mixed >>> 16)
 }
 
-/** Looked up once: in the separate context that tests run in, a look-up of `Math` takes ten times as long as the rest. */
+/** `Math.imul`, looked up once: in the separate context that tests run in, a look-up of `Math` takes ten times as long as the rest. */
 const { imul } = Math

@@ -23,7 +23,10 @@ export interface PoolHealth {
    *   ok          the checks keep no client away. This includes a pool that is drained or passive, or that stands for another service
    */
   readonly state: 'failed' | 'avoided' | 'undecided' | 'ok'
-  /** Present if it is below its `minHealthy`, and not down or drained as a whole. An empty pool has no `family`. */
+  /**
+   * Its number of healthy endpoints, if that is below its `minHealthy`, and the pool is not down or drained as a whole. An empty pool has
+   * no `family`.
+   */
   readonly shortage: { readonly healthy: number; readonly family?: Family } | undefined
 }
 
@@ -46,7 +49,7 @@ export function poolHealth(service: Service, health: HealthTable): readonly Pool
   })
 }
 
-/** `down`: too little of its weight is up. `small`: it is only below its `minHealthy`. */
+/** How a pool has failed. `down`: too little of its weight is up. `small`: it is only below its `minHealthy`. */
 export type PoolFailure = 'down' | 'small'
 
 /**
@@ -78,7 +81,7 @@ export function poolFailure(pool: Pool, states: readonly ReturnType<typeof prese
   return states.includes('small') || lacksMinimum(pool) ? 'small' : undefined
 }
 
-/** It names a minimum, and has no endpoint at all. */
+/** Whether a pool names a minimum, and has no endpoint at all. */
 function lacksMinimum(pool: Pool): boolean {
   return pool.endpoints.length === 0 && isTooFew(pool, 0)
 }
@@ -87,7 +90,7 @@ function isAvoided({ condition, inService }: PoolState): boolean {
   return condition === 'down' || condition === 'panic' || (condition === 'unsure' && inService.flapping.length > 0)
 }
 
-/** Verdicts arrive one by one, so one dead endpoint can be half of what is known. */
+/** Whether it is too early to say that a pool has failed. Verdicts arrive one by one, so one dead endpoint can be half of what is known. */
 function isUndecided(state: PoolState, service: Service): boolean {
   const { condition, pool, healthy, inService } = state
   return condition === 'panic' && !isTooFew(pool, healthy + inService.unknown.length) && mayHaveShare(state, service)

@@ -11,15 +11,15 @@ export type Family = 'ipv4' | 'ipv6'
 export interface Endpoint {
   /** Row in the health table. */
   readonly index: number
-  /** `service/site/target`: the same on every server and over reloads; ties are broken by its hash. */
+  /** Its id, `service/site/target`: the same on every server and over reloads. Ties are broken by its hash. */
   readonly id: string
-  /** A `name` endpoint (CNAME target) serves both families. */
+  /** The family of its address, or `name` for a CNAME target, which serves both families. */
   readonly kind: Family | 'name'
   /** 4 or 16 octets of an address, or a name in wire format. */
   readonly target: Uint8Array
   /** The target as the configuration writes it, for traces. */
   readonly label: string
-  /** Integer, 0 or more; 0 is never served. */
+  /** Its weight, an integer of 0 or more; 0 is never served. */
   readonly weight: number
   /** A name that is answered with its addresses instead of a CNAME. */
   readonly isAlias?: boolean
@@ -29,9 +29,9 @@ export interface Endpoint {
   readonly addressOf?: Endpoint
   /** The source that has added it at run time; left out if it is in the configuration. */
   readonly source?: string
-  /** Served only when nothing else is up (a record of weight 0 means that in Amazon Route 53). */
+  /** Whether it is served only when nothing else is up (a record of weight 0 means that in Amazon Route 53). */
   readonly standby?: boolean
-  /** At most one endpoint of a group is in an answer. A group is one site, or sites that share a risk. Left out: no limit. */
+  /** Its group: one site, or sites that share a risk. At most one endpoint of a group is in an answer. Left out: no limit. */
   readonly group?: number
 }
 
@@ -40,11 +40,11 @@ export interface Pool {
   /** Index into the configuration's sites; -1 for a nested service without a site. */
   readonly site: number
   readonly siteName: string
-  /** None where the pool is another service, or waits for sources. */
+  /** Its endpoints; none where the pool is another service, or waits for sources. */
   readonly endpoints: readonly Endpoint[]
-  /** While one of its endpoints in service is up, the others of the same family count as up, too. */
+  /** Set if all endpoints of a family count as up while one of those in service is up. */
   readonly allWhileAnyUp?: true
-  /** With fewer endpoints of a family up and in service, it loses all its clients to a pool that has enough. */
+  /** The fewest endpoints of a family that must be up and in service. With fewer, it loses all its clients to a pool that has enough. */
   readonly minHealthy?: number
   /** The service that this pool stands for, and its weight against endpoints and other services of the same tier. */
   readonly nested?: { readonly service: Service; readonly weight: number }
@@ -80,6 +80,7 @@ export type Step =
   | { readonly kind: 'latency'; readonly tolerance: LatencyTolerance }
   | { readonly kind: DrawKind }
 
+/** The steps that say how answers are drawn from the endpoints that serve. */
 export type DrawKind = 'weighted' | 'consistent' | 'round_robin' | 'all'
 
 /** What the clients of an area get. The first area of a step is the default: it has the clients that no other area contains. */
@@ -90,7 +91,7 @@ export interface GeoArea {
   readonly tiers: readonly (readonly number[])[]
   /** Whether its clients never get pools outside the list. */
   readonly fence: boolean
-  /** A fence whose sites are gone. Unlike `nodata`, it also holds the clients of `geo.networks`. */
+  /** Set for a fence whose sites are gone. Unlike `nodata`, it also holds the clients of `geo.networks`. */
   readonly isClosed?: true
   /** Steps that follow for its clients; left out: the following steps of the service. */
   readonly steps?: readonly Step[]
@@ -105,24 +106,27 @@ export interface LatencyTolerance {
 /** What to serve when nothing is up, unknown or drained. */
 export type OnAllDown = 'serve_all' | 'nodata' | 'servfail'
 
+/** A set of pools with a policy, as steering reads it. */
 export interface Service {
   readonly name: string
   /** Position in the configuration; the service's epoch cell has the same number. */
   readonly index: number
-  /** In the order of the file. */
+  /** Its pools, in the order of the file. */
   readonly pools: readonly Pool[]
   readonly steps: readonly Step[]
   /** Most endpoints in one answer; Infinity for all of them. */
   readonly answers: number
-  /** If fewer endpoints serve, the answer is filled up from the next tiers; 1 for never. At most `answers`. */
+  /** The fewest endpoints in an answer: 1 to `answers`. If fewer serve, the answer is filled up from the next tiers. */
   readonly minAnswers: number
   /** What to answer if the chosen site lacks the family of the question: the next site that has it, or no address. */
   readonly missingFamily: 'next_site' | 'same_site'
   /** The fields that the file leaves open, and that follow from the endpoints. Steering reads only their present values. */
   readonly implied?: { readonly answers: boolean; readonly missingFamily: boolean }
-  /** A pool whose share of up weight is below this loses clients to another that has enough: 0 to 1, 0.5 by default. */
+  /**
+   * The share of its weight that a pool must have up, 0 to 1, 0.5 by default. Below it, the pool loses clients to another that has enough.
+   */
   readonly panic: number
-  /** Such a pool loses all its clients, and not only those that it cannot carry. */
+  /** Set if a pool below `panic` loses all its clients, and not only those that it cannot carry. */
   readonly movesAllBelowPanic?: true
   readonly onAllDown: OnAllDown
   /** Bounds of the answer's TTL, in seconds. */

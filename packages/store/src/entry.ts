@@ -6,6 +6,7 @@ export interface Version {
   readonly beat: number
 }
 
+/** Whether the first version of an entry is later than the second. */
 export function isNewer(a: Version, b: Version): boolean {
   return a.incarnation === b.incarnation ? a.beat > b.beat : a.incarnation > b.incarnation
 }
@@ -54,6 +55,7 @@ export function readBeat(json: Buffer, like: readonly Body[]): Beat | string {
   })
 }
 
+/** Reads a part, or returns a sentence that says why it is not one. `like` are known parts whose body this one may repeat. */
 export function readPart(json: Buffer, like: readonly EntryPart[], upgrades: BodyUpgrades): EntryPart | string {
   return readEntry(json, like, ({ life: incarnation, part, bodyFormat = 1 }, { body, tail }, same) => {
     if (!isCount(incarnation) || !isCount(part) || !isCount(bodyFormat) || bodyFormat === 0) return undefined
@@ -66,8 +68,8 @@ export function readPart(json: Buffer, like: readonly EntryPart[], upgrades: Bod
 type Fields = Readonly<Record<string, unknown>>
 
 /**
- * Most beats repeat the last body of their writer, and most servers want the same targets probed. So a body that is already known
- * is reused, and only the short head is parsed.
+ * Parses a beat or a part. Most beats repeat the last body of their writer, and most servers want the same targets probed. So a body that
+ * is already known is reused, and only the short head is parsed.
  */
 function readEntry<T extends Body, Like extends Body>(
   json: Buffer,
@@ -110,7 +112,7 @@ function isCount(value: unknown): value is number {
   return Number.isSafeInteger(value) && (value as number) >= 0
 }
 
-/** These octets cannot occur inside a JSON string, where quotes are escaped. */
+/** The octets that begin the body of an entry. They cannot occur inside a JSON string, where quotes are escaped. */
 const BODY = ',"body":'
-/** Further parts of a beat are skipped. */
+/** The most parts of one beat. Further ones are skipped. */
 const PARTS_MAX = 256

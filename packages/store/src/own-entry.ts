@@ -23,10 +23,11 @@ export interface OwnPlace {
   readonly parts: Map<string, Uint8Array>
   /** The version that another process wrote there under the same name. */
   other: Version | undefined
-  /** The store has an entry of a newer format under this name. */
+  /** Whether the store has an entry of a newer format under this name. */
   isNewerFormat: boolean
 }
 
+/** The state of a store that this process has not written to yet. */
 export function newOwnPlace(): OwnPlace {
   return {
     written: { incarnation: 0, beat: 0 },
@@ -102,7 +103,7 @@ export class OwnEntry {
     this.renew()
   }
 
-  /** `text` is JSON. */
+  /** Sets the content of a part, which is JSON. */
   publishPart(name: string, text: string): void {
     const known = this.#parts.get(name)
     if (known?.body === text) return
@@ -127,7 +128,7 @@ export class OwnEntry {
     return typeof json === 'string' ? json : readBeat(json, [])
   }
 
-  /** The next write gets a new version. */
+  /** Gives the next write a new version. */
   renew(): void {
     this.#octets = undefined
   }
@@ -207,8 +208,11 @@ export class OwnEntry {
   }
 }
 
-/** A living writer is seen to write within this time. */
+/** How long to watch a name before taking it. A living writer is seen to write within this time. */
 const FIRST_WAIT_MS = 2 * BEAT_MS
-/** The entry of a dead process grows once, when other servers copy its last one into a store that came back old. */
+/**
+ * How often an entry must grow to prove that its writer lives. That of a dead process grows once, when other servers copy its last one into
+ * a store that came back old.
+ */
 const ALIVE_WRITES = 2
 const PARTS_MS = 3_600_000

@@ -3,12 +3,13 @@ import { levelParts } from './level-names.ts'
 
 const MIB = 1024 * 1024
 
-/** An agent reads only what to probe. It does so without zod, which it would load for this alone. */
+/** The parts that an agent reads, which say what to probe. It reads them without zod, which it would load for this alone. */
 export const AGENT_PARTS: Readonly<Record<'checks' | LevelName<'wants'>, { readonly maxOctets: number }>> = {
   checks: { maxOctets: 16 * MIB },
   ...levelParts('wants', { maxOctets: 32 * MIB }),
 }
 
+/** The names of all parts that are published beside beats. */
 export type PartName =
   | 'checks'
   | 'detail'
@@ -37,7 +38,7 @@ export type PartName =
   | LevelName<'lists' | 'wants' | 'votes'>
 
 interface PartKind {
-  /** `all`: agents too. */
+  /** Who writes it; `all` includes agents. */
   readonly writers: 'servers' | 'all'
   readonly maxOctets: number
 }

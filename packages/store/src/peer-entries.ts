@@ -9,10 +9,10 @@ export type StoreCache = Map<string, LastRead>
 
 interface LastRead {
   readonly octets: Uint8Array | undefined
-  /** Undefined if there is no entry, or no valid one. */
+  /** The beat; undefined if there is no entry, or no valid one. */
   readonly beat: Beat | undefined
   readonly isNewerFormat: boolean
-  /** Milliseconds of LivedClock. */
+  /** When it was read, in milliseconds of LivedClock. */
   polledAt: number
   readonly changedAt: number
   /** By name: do not read a part from this store before this time, because it was missing. */
@@ -34,6 +34,7 @@ interface KnownPart extends EntryPart {
   readonly octets: Uint8Array
 }
 
+/** What `PeerEntries` needs to verify entries, and to tell which are of this fleet. */
 export interface PeerEntriesOptions {
   readonly signer: EntrySigner
   /** A store that was read within this time, in milliseconds of LivedClock, counts as recently read. */
@@ -58,12 +59,12 @@ export class PeerEntries {
     this.#options = options
   }
 
-  /** By writer key. */
+  /** The entries of this fleet, by writer key. */
   get received(): ReadonlyMap<string, PeerEntry> {
     return this.#received
   }
 
-  /** The same with the servers of other fleets. */
+  /** The entries by writer key, including the servers of other fleets. */
   get all(): ReadonlyMap<string, PeerEntry> {
     return this.#known
   }

@@ -2,7 +2,7 @@ import type { EntryWriter } from '@windrose/system'
 
 /** The newest entry of another process in any store. */
 export interface PeerEntry extends EntryWriter {
-  /** `server:ams/ns1` */
+  /** The key of the writer, such as `server:ams/ns1`. */
   readonly key: string
   readonly incarnation: number
   readonly beat: number
@@ -18,6 +18,7 @@ export interface PeerEntry extends EntryWriter {
   readonly versions: ReadonlyMap<string, number>
 }
 
+/** A part of another process's entry, with its version. */
 export interface PeerPart {
   readonly incarnation: number
   readonly part: number

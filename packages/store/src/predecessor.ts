@@ -22,7 +22,7 @@ export class Predecessor {
     return this.#rises >= RIVAL_RISES
   }
 
-  /** Call it when its entry has a higher version than that of this process. What several stores show at one beat counts once. */
+  /** Notes that its entry has a higher version than that of this process. What several stores show at one beat counts once. */
   noteRise(now: number): void {
     if (now - this.#roseAt < BEAT_MS / 2) return
     this.#rises++
@@ -30,5 +30,5 @@ export class Predecessor {
   }
 }
 
-/** One rise may be an old entry from a clock that was ahead, and one the last write of a hand-over. */
+/** How many rises make it a rival. One may be an old entry from a clock that was ahead, and one the last write of a hand-over. */
 const RIVAL_RISES = 3

@@ -25,13 +25,13 @@ export interface ReplicatorOptions {
   readonly self: EntryWriter
   readonly namespace: string
   readonly stores: readonly Store[]
-  /** Its time is that of a LivedClock. */
+  /** The timers, with the time of a `LivedClock`. */
   readonly clock: Timing
   /** When this process started, in epoch milliseconds with fractions, so that no two processes are equal. */
   readonly startedAt: number
   /** A private Ed25519 key. Called for each signature, so that the key can change. */
   readonly sign?: (() => KeyObject | undefined) | undefined
-  /** If it returns keys, only entries signed with them count, and entries of other writers are not read. */
+  /** The keys of the fleet. If it returns keys, only entries signed with them count, and entries of other writers are not read. */
   readonly trust?: (() => FleetKeys | undefined) | undefined
   /**
    * Gets the body of a server's beat, at every read. If it returns false, that server is a stranger: it is not in `received`, and
@@ -41,24 +41,29 @@ export interface ReplicatorOptions {
   /** What `memory` returned before the restart. */
   readonly remembered?: ReplicatorMemory | undefined
   /**
-   * While this is false, the process does not write its entry. If both processes of a takeover wrote, each would raise its version
-   * above the other's, and readers might be left with the highest version from the one that ends.
+   * Whether the process may write its entry. If both processes of a takeover wrote, each would raise its version above the other's, and
+   * readers might be left with the highest version from the one that ends.
    */
   readonly mayWrite?: (() => boolean) | undefined
   /** Called with the writers that have a new entry. */
   readonly onReceived: (writers: readonly PeerEntry[]) => void
   /** Called at the start with the parts that an earlier process of this name has left in a store. */
   readonly onOwnPart?: ((part: string, body: unknown) => void) | undefined
-  /** A lasting problem is reported once a minute. */
+  /** Called with each problem. A lasting one is reported once a minute. */
   readonly onProblem: (problem: StoreProblem) => void
   /** The parts that this process knows, by name. It skips all others: a later release may publish them. */
   readonly parts: PartLimits
-  /** By the name of a part. They are applied when it is read, and their number gives the format in which it is written. */
+  /**
+   * The upgrades of each part's body, by its name. They are applied when it is read, and their number gives the format in which it is
+   * written.
+   */
   readonly upgrades?: Readonly<Record<string, BodyUpgrades>>
 }
 
+/** The size limit of each part, by its name. */
 export type PartLimits = Readonly<Record<string, { readonly maxOctets: number }>>
 
+/** A fault in what the stores contain, for the log. */
 export interface StoreProblem {
   readonly event: 'entry_refused' | 'name_in_use' | 'own_key_not_trusted' | 'part_too_large'
   /** The key of the entry, such as `agent:eu-west/probe-1`. */
@@ -69,7 +74,7 @@ export interface StoreProblem {
 /** State that survives a restart, as plain JSON. */
 export interface ReplicatorMemory {
   readonly start: number
-  /** The next process begins above it. */
+  /** The last incarnation. The next process begins above it. */
   readonly incarnation: number
   /**
    * Entries by key, in the format of the stores. After a restart they let an agent continue with its checks, and older entries
@@ -230,7 +235,7 @@ export class Replicator {
     for (const session of this.#sessions) void session.publish()
   }
 
-  /** Agents read servers only. */
+  /** Whether the entry under this key is read. Agents read servers only. */
   #isMember(key: string): boolean {
     const isRead = this.#options.self.kind === 'server' || key.startsWith('server:')
     const trusted = this.#options.trust?.()
@@ -276,11 +281,11 @@ export class Replicator {
 
 /** The limit of a part that this process writes but does not read. */
 const PART_OCTETS = 4 * 1024 * 1024
-/** The head and the signature of a part. */
+/** The room for the head and the signature of a part. */
 const ENVELOPE_OCTETS = 200
 const URGENT_MS = 50
 const FAREWELL_MS = 500
-/** An agent reads each server only once in a while. */
+/** For how long an agent counts a server as recently heard. It reads each server only once in a while. */
 const AGENT_RECENT_MS = 300_000
 const MINUTE_BEATS = 30
 const REPORT_MS = 60_000

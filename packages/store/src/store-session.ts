@@ -8,13 +8,13 @@ import { CONNECTING, type ReadValue, type Store } from './store.ts'
 export interface SessionContext {
   /** The writer key of this process. */
   readonly key: string
-  /** An agent reads little, and copies no entries between stores. */
+  /** Whether the process is an agent, which reads little and copies no entries between stores. */
   readonly isAgent: boolean
   readonly own: OwnEntry
-  /** False while the entry belongs to the other process of a takeover. */
+  /** Whether the process may write its entry. It may not while that belongs to the other process of a takeover. */
   readonly mayWrite: () => boolean
   readonly entries: PeerEntries
-  /** Its time is that of a LivedClock. */
+  /** The timers, with the time of a `LivedClock`. */
   readonly clock: Timing
   /** The size limit of a part, by its name. */
   readonly maxOctets: (part: string) => number
@@ -98,7 +98,7 @@ export class StoreSession {
     return this.#place.isNewerFormat
   }
 
-  /** What such an entry holds is unknown, so the store counts as lost, and not as empty. */
+  /** Whether a server's entry has a newer format. What it holds is unknown, so the store counts as lost, and not as empty. */
   get #hasNewerServer(): boolean {
     return (
       this.isOwnEntryNewer || this.cache.entries().some(([key, one]) => one.isNewerFormat && key.startsWith('server:'))
@@ -118,7 +118,7 @@ export class StoreSession {
     await Promise.all([this.#poll([]), this.#write(true)])
   }
 
-  /** What a store that answers has not given after SILENCE_MS, it does not have: it was evicted, is invalid or is too large. */
+  /** Counts the store as read once it has answered for SILENCE_MS. What is still missing then was evicted, is invalid or is too large. */
   #noteRead(): void {
     const { entries, clock } = this.#context
     if (this.#isRead || this.#isReadingParts || this.#answersSince === undefined || this.#hasNewerServer) return
@@ -126,7 +126,7 @@ export class StoreSession {
     this.#isRead = isLate || (this.#isListed && entries.hasServersOf(this.cache))
   }
 
-  /** Undefined if the store does not answer. */
+  /** Reads these keys. Gives undefined if the store does not answer. */
   #read(keys: readonly string[], max: number): Promise<readonly ReadValue[] | undefined> {
     return this.#store.read(keys, max).catch(() => {
       this.#answersSince = undefined
@@ -163,7 +163,10 @@ export class StoreSession {
     return true
   }
 
-  /** Before the first write replaces them: a process that has lost its disk finds its earlier parts only here. False if it fails. */
+  /**
+   * Reads the parts of an earlier process of this name, before the first write replaces them. A process that has lost its disk finds them
+   * only here. Returns false if that fails.
+   */
   async #readOwnParts(): Promise<boolean> {
     const { key, own, onOwnPart, maxOctets, isOfFleet } = this.#context
     const names = own.partNames
@@ -263,7 +266,7 @@ export class StoreSession {
   }
 }
 
-/** A minute. In between, an agent reads one server at each beat. */
+/** The beats between two searches for writers: a minute. In between, an agent reads one server at each beat. */
 const LIST_BEATS = 30
 const NEW_BEATS = 3
 const LISTED_MAX = 2000

@@ -21,24 +21,29 @@ export interface Store {
   list(): Promise<readonly string[]>
   /** Notifies all listeners that the entry under a key is new. A hint may get lost. */
   hint(key: string): void
-  /** Call it once. */
+  /** Subscribes to hints. Call it once. */
   listen(onHint: (key: string) => void): void
   /** Makes a new handshake with each node. Empty without TLS. Rejects if the files of the login cannot be read. */
   readCertificates?(): Promise<PresentedCertificates>
   close(): Promise<void>
 }
 
-/** By `HOST:PORT`. Undefined for a node that does not answer. */
+/** The certificate of each node, by `HOST:PORT`. It is undefined for a node that does not answer. */
 export type PresentedCertificates = ReadonlyMap<string, DetailedPeerCertificate | undefined>
 
+/** A key and its value. */
 export type StoreEntry = readonly [key: string, octets: Uint8Array]
 
-/** Undefined: there is no value. `problem` concerns this key alone: a wrong type, too many octets, no permission to read it. */
+/**
+ * The value of a key; undefined if there is none. `problem` concerns this key alone: a wrong type, too many octets, no permission to read
+ * it.
+ */
 export type ReadValue = Uint8Array | { readonly problem: string } | undefined
 
+/** The state of the connection to a store. */
 export interface StoreLink {
   readonly up: boolean
-  /** Epoch milliseconds. */
+  /** Since when it is up or down, in epoch milliseconds. */
   readonly since: number
   /** Why the store is down. While it is up: a problem that it still has, or an empty text. */
   readonly reason: string

@@ -7,8 +7,9 @@ import { getDefaultAutoSelectFamilyAttemptTimeout, setDefaultAutoSelectFamilyAtt
 export const ADDRESS_ATTEMPT_MS: number = 1500
 
 /**
- * Call it before you connect to a name. Node gives up each address but the last after 250 ms, so a machine without IPv6 would never
- * reach a distant host that has both families. It sets the default of the calling thread, because `fetch` has no such option.
+ * Gives each address of a name enough time to connect. Call it before you connect to a name. Node gives up each address but the last after
+ * 250 ms, so a machine without IPv6 would never reach a distant host that has both families. It sets the default of the calling thread,
+ * because `fetch` has no such option.
  */
 export function allowDistantHosts(): void {
   setDefaultAutoSelectFamilyAttemptTimeout(Math.max(ADDRESS_ATTEMPT_MS, getDefaultAutoSelectFamilyAttemptTimeout()))

@@ -1,5 +1,5 @@
 /**
- * Keeps the result of a computation until one of its inputs changes. Typed arrays are compared by content, because the health table
+ * Memoizes a computation: keeps its result until one of its inputs changes. Typed arrays are compared by content, because the health table
  * changes in place: that takes microseconds, and no writer has to announce a change. All other inputs are compared by identity.
  */
 export class LastResult<Result> {

@@ -42,7 +42,7 @@ export function readOpenFile(descriptor: number, octetsMax: number): Uint8Array 
   }
 }
 
-/** Large files are kept in shared memory, so that threads can pass them on at no cost. */
+/** Moves the octets of a large file into shared memory, so that threads can pass them on at no cost. */
 export function shared(octets: Uint8Array): Uint8Array {
   if (octets.length < SHARED_OCTETS_MIN || octets.buffer instanceof SharedArrayBuffer) return octets
   const copy = new Uint8Array(new SharedArrayBuffer(octets.length))

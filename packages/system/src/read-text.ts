@@ -8,7 +8,7 @@ import { decodeText } from './decode-text.ts'
 import { ownDescriptor } from './owned-descriptor.ts'
 import { type ReadProblem, readOpenFile } from './read-regular-file.ts'
 
-/** Keys, tokens and certificates are far smaller. */
+/** The size limit of a text file. Keys, tokens and certificates are far smaller. */
 export const TEXT_OCTETS_MAX: number = 16 << 20
 
 /** Reads a text file that a user wrote. It may be a pipe. Throws as `readFileSync` does, and for what `findTextProblem` finds. */
@@ -96,7 +96,7 @@ export async function* streamText(path: string, from: { readonly stdin: Readable
 /** Further on, a NUL is more likely what a crash has left in a log. */
 const HEAD_LENGTH = 256
 
-/** The lines of such a file, in batches. A line is cut at LINE_MAX. */
+/** The lines of a log as `streamText` reads it, in batches. A line is cut at LINE_MAX. */
 export async function* streamLines(
   path: string,
   from?: { readonly stdin: Readable },

@@ -15,7 +15,7 @@ export function applyUpgrades<Data>(upgrades: readonly Upgrade<Data>[], format: 
   return upgrades.slice(format - 1).reduce((earlier, upgrade) => upgrade(earlier), data)
 }
 
-/** Format 1 of `state.json` has that name, and format 2 is `state.2.json`. */
+/** The path of a state file in a format. Format 1 of `state.json` has that name, and format 2 is `state.2.json`. */
 export function pathOfFormat(path: string, format: number): string {
   return format === 1 ? path : path.replace(/\.json$/, `.${format}.json`)
 }

@@ -7,6 +7,7 @@ export const ExitCode = {
   /** Something external that the command needs is not available: a running server, a port, a download. */
   unreachable: 3,
 } as const
+/** One of the values of `ExitCode`. */
 export type ExitCode = (typeof ExitCode)[keyof typeof ExitCode]
 
 /** Ends a command with a message for people and an exit code. */

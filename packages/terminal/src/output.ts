@@ -15,11 +15,12 @@ export function print(text: string): void {
   surroundings().stdout.write(`${visible(text)}\n`)
 }
 
-/** The escapes are those of JSON, so a program reads the original text. */
+/** Prints a value as JSON. The escapes are those of JSON, so a program reads the original text. */
 export function printJson(value: unknown): void {
   print(JSON.stringify(value, null, 2).replaceAll(FOREIGN_BREAK, '\\n'))
 }
 
+/** Prints a line to standard error. */
 export function printNote(text: string): void {
   aboveProgress(() => surroundings().stderr.write(`${visible(text)}\n`))
 }
@@ -79,7 +80,7 @@ const NONCE = Math.random().toString(36).slice(2)
 const OWN_ESCAPE = `\ufdd0${NONCE}\ufdd0`
 const FOREIGN_BREAK = `\ufdd1${NONCE}\ufdd1`
 
-/** Prints rows under headings, with columns as wide as their widest cell. Styles do not count. */
+/** Formats rows under headings, with columns as wide as their widest cell. Styles do not count. */
 export function table(headings: readonly string[], given: readonly (readonly string[])[]): string {
   const rows = given.map((row) => row.map(foreignText))
   const widths = headings.map((heading, i) =>

@@ -11,7 +11,7 @@ export function readTextFile(file: string): string {
   }
 }
 
-/** The same in pieces, for a file of any size. `code` is the exit code if it cannot be read. */
+/** Reads a file that the user named in pieces, so it may have any size. `code` is the exit code if it cannot be read. */
 export async function* streamTextFile(file: string, code: ExitCode): AsyncGenerator<string> {
   try {
     yield* streamText(file, surroundings())

@@ -4,6 +4,7 @@ export function isFillerLine(line: string): boolean {
   return /^(#(?!N\/A\b|(?:REF|VALUE|NAME)[!?])|("?sep=)?[\s,;|"]*$)/i.test(line.trimStart())
 }
 
+/** The character between the whole part of a number and its fraction. */
 export type DecimalMark = '.' | ','
 
 /**

@@ -8,7 +8,7 @@
 /** Matches exactly what readDuration reads; also the `pattern` of the JSON Schema. */
 export const DURATION_PATTERN: RegExp = /^(?=\d)(\d{1,9}d)?(\d{1,9}h)?(\d{1,9}m)?(\d{1,9}s)?(\d{1,9}ms)?$/
 
-/** Milliseconds, or undefined when the text is no duration. */
+/** Reads a duration, and returns milliseconds; undefined if the text is none. */
 export function readDuration(text: string): number | undefined {
   const parts = DURATION_PATTERN.exec(text)
   if (parts === null) return undefined
@@ -30,7 +30,7 @@ export function formatDuration(durationMs: number): string {
 const UNITS = ['d', 'h', 'm', 's', 'ms'] as const
 const UNIT_MS = [86_400_000, 3_600_000, 60_000, 1_000, 1] as const
 
-/** `40 s`, `7 min`, `3 h`, `2 days`: rounded, for a sentence. A negative duration is `0 s`. */
+/** Formats a duration rounded, for a sentence: `40 s`, `7 min`, `3 h`, `2 days`. A negative duration is `0 s`. */
 export function formatRoughDuration(durationMs: number): string {
   const seconds = Math.max(0, Math.round(durationMs / 1000))
   if (seconds < 90) return `${seconds} s`
@@ -40,7 +40,7 @@ export function formatRoughDuration(durationMs: number): string {
   return hours < 48 ? `${hours} h` : `${Math.round(hours / 24)} days`
 }
 
-/** `72 s`, `3 min`, `5 h`, `2 d`: rounded, in the largest unit that gives at least 2. */
+/** Formats a duration rounded, in the largest unit that gives at least 2: `72 s`, `3 min`, `5 h`, `2 d`. */
 export function formatSpan(durationMs: number): string {
   const [unit, unitMs] = spanUnitOf(durationMs)
   return `${Math.round(durationMs / unitMs)} ${unit}`

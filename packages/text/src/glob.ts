@@ -21,6 +21,7 @@ export function compileGlob(pattern: string): (text: string) => boolean {
   }
 }
 
+/** Whether a pattern has a `*`. */
 export function isGlob(pattern: string): boolean {
   return pattern.includes('*')
 }

@@ -9,17 +9,18 @@ export interface ServiceReference {
   readonly site: string | undefined
 }
 
-/** `web/fra` */
+/** The parts of a pool's id, such as `web/fra`. */
 export interface PoolId extends ServiceReference {
   readonly site: string
 }
 
-/** `web/fra/192.0.2.1` */
+/** The parts of an endpoint's id, such as `web/fra/192.0.2.1`. */
 export interface EndpointId extends PoolId {
   /** An address or a name. An address of an alias has both: `lb.example.net./192.0.2.1`. */
   readonly endpoint: string
 }
 
+/** Reads `web` or `web/fra`. */
 export function parseServiceReference(text: string): ServiceReference {
   const [service = '', site] = text.split('/', 2)
   return { service, site }
@@ -36,15 +37,18 @@ export function parsePoolId(text: string): PoolId {
   return { service, site }
 }
 
+/** Formats the id of a pool, such as `web/fra`. */
 export function formatPoolId({ service, site }: PoolId): string {
   return `${service}/${site}`
 }
 
+/** Splits the id of an endpoint, such as `web/fra/192.0.2.1`. */
 export function parseEndpointId(text: string): EndpointId {
   const [service = '', site = '', ...endpoint] = text.split('/')
   return { service, site, endpoint: endpoint.join('/') }
 }
 
+/** Formats the id of an endpoint, such as `web/fra/192.0.2.1`. */
 export function formatEndpointId({ service, site, endpoint }: EndpointId): string {
   return `${service}/${site}/${endpoint}`
 }

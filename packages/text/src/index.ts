@@ -1,8 +1,8 @@
 /**
- * Prints durations, shares, numbers and lists for people, in English, reads the cells of tables and the ids of
- * endpoints and overrides, and finds characters that do not belong in a file. No I/O, so it also runs in the browser.
+ * Formats durations, shares, numbers and lists for people, in English, reads the cells of tables and the ids of endpoints and overrides,
+ * and finds characters that do not belong in a file. No I/O, so it also runs in the browser.
  *
- * Read `lists.ts` first. Each file has the printers of one subject, with examples of what they print.
+ * Read `lists.ts` first. Each file has the formatters of one subject, with examples of what they return.
  */
 
 export { type DecimalMark, isFillerLine, readCellNumber } from './cells.ts'

@@ -1,6 +1,6 @@
 /** Shares, which are numbers from 0 to 1, as percentages and as fractions. */
 
-/** `25.3 %`, `25 %`. Rounding never turns a small share into 0 %, or a nearly complete one into 100 %. */
+/** Formats a share as a percentage: `25.3 %`, `25 %`. Rounding never turns a small share into 0 %, or a nearly complete one into 100 %. */
 export function formatPercent(share: number): string {
   if (share > 0 && share < 0.001) return '< 0.1 %'
   if (share < 1 && share > 0.999) return '> 99.9 %'
@@ -16,12 +16,12 @@ export function formatAlignedPercent(share: number): string {
   return `${percent > 99.95 ? '100' : percent.toFixed(1)} %`
 }
 
-/** `25 %`, rounded to a whole percentage. */
+/** Formats a share as a whole percentage: `25 %`. */
 export function formatWholePercent(share: number): string {
   return `${Math.round(share * 100)} %`
 }
 
-/** `25 %`, `0.123 %`: with so many significant digits, however small the share is. */
+/** Formats a share with so many significant digits, however small it is: `25 %`, `0.123 %`. */
 export function formatPrecisePercent(share: number, digits = 3): string {
   return `${Number((share * 100).toPrecision(digits))} %`
 }

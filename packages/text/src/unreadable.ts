@@ -29,12 +29,14 @@ export function findUndecoded(text: string): Unreadable | undefined {
   return { ...placeOf(text, offset), message: 'this is not UTF-8 text', hint }
 }
 
-/** For a message that has no position of its own. It quotes nothing of the file, which may hold a secret. */
+/**
+ * Formats an unreadable character for a message that has no position of its own. It quotes nothing of the file, which may hold a secret.
+ */
 export function formatUnreadable({ line, column, message, hint }: Unreadable): string {
   return `line ${line}, column ${column}: ${message}: ${hint}`
 }
 
-/** For a format whose comments reach from `start` to the end of the line, but do not start in double quotes. */
+/** Makes a comment remover for a format whose comments reach from `start` to the end of the line, but do not start in double quotes. */
 export function lineComments(start: RegExp): CommentRemover {
   const pattern = new RegExp(`(${QUOTED}|\\\\[;#])|(?:${start.source})[^\\n]*`, 'g')
   return (text) => text.replace(pattern, '$1')
@@ -66,5 +68,5 @@ function placeOf(text: string, offset: number): Pick<Unreadable, 'line' | 'colum
 const UNDECODED = /[\0\ufffd]/
 const LOOK_ALIKE = /[\u00a0\u2002-\u200b\u202f\ufeff]/
 
-/** An escaped quote is taken by itself, so that a line is searched only once for a closing quote that it lacks. */
+/** Matches a quoted string. An escaped quote is taken by itself, so that a line is searched only once for a closing quote that it lacks. */
 const QUOTED = String.raw`"[^"\\\n]*(?:\\[^\n][^"\\\n]*)*"|\\["\\]`

@@ -6,4 +6,5 @@ export interface Clock {
   readonly seconds: () => number
 }
 
+/** The real clock. */
 export const CLOCK: Clock = { now: Date.now, seconds: () => performance.now() / 1000 }

@@ -41,7 +41,7 @@ export interface PresentState {
   readonly shares?: SiteShares
   /** The measured load; absent without a running server. */
   readonly measured?: MeasuredLoads
-  /** Absent without a running server. */
+  /** The recent queries of each service; absent without a running server. */
   readonly recent?: RecentByService
   /** The addresses that aliases were resolved to. */
   readonly aliases?: Snapshot['aliases']
@@ -49,9 +49,9 @@ export interface PresentState {
   readonly added?: readonly AddedEndpoint[]
   /** Who would make the assumed drains, because a team's drain gives way first; absent: the platform. */
   readonly author?: string
-  /** For a plan; absent without a running server. */
+  /** The tokens and other state that name parts of the configuration, for a plan. Absent without a running server. */
   readonly referrers?: Referrers
-  /** Epoch milliseconds. */
+  /** The time, in epoch milliseconds. */
   readonly nowMs: number
 }
 
@@ -69,7 +69,7 @@ export interface ComparedStates {
   readonly warnings: readonly Problem[]
   /** What the candidate was compiled to, without the endpoints of sources. */
   readonly compiled: ServedParts & Partial<Pick<Compiled, 'kept'>>
-  /** Empty for a state that locates no clients. */
+  /** The geo databases of each state. Empty for a state that locates no clients. */
   readonly databases: readonly [before: readonly DatabaseSummary[], after: readonly DatabaseSummary[]]
 }
 
@@ -159,7 +159,10 @@ export async function compareStates(
   }
 }
 
-/** A server compiles the hosts of templates some time after sources list them. What it has yet to do is no change of a candidate. */
+/**
+ * The hosts of templates to compile the candidate with. A server compiles the hosts of templates some time after sources list them. What it
+ * has yet to do is no change of a candidate.
+ */
 function hostsOf(served: Configuration, added: readonly AddedEndpoint[]): readonly string[] {
   const listed = added.map(({ service }) => service)
   const due = new Set(chooseHosts(served, listed))
@@ -183,7 +186,7 @@ function checkedOf({ compiled: { configuration }, health }: PresentState): Check
   return health === undefined ? allUp(configuration) : { configuration, health }
 }
 
-/** Both states use the present shares of full sites, if they have the same sites. */
+/** Builds one side of a comparison. Both states use the present shares of full sites, if they have the same sites. */
 function sideOf(
   { shares, aliases, compiled: present }: PresentState,
   compiled: ServedParts,

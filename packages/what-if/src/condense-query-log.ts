@@ -7,11 +7,11 @@ import { type BadLines, QueryLogReader, type RecordedQuery } from './read-query-
 export interface CondensedLog extends BadLines {
   /** JSON lines, as `readQueryLog` reads them. */
   readonly text: string
-  /** 1 if all different queries are in it. Otherwise one in so many is, and counts for the others. */
+  /** The sampling rate: 1 if all different queries are in the log. Otherwise one in so many is, and counts for the others. */
   readonly oneIn: number
 }
 
-/** Their lines fit into a request to the control API. */
+/** The most different queries in a condensed log. Their lines fit into a request to the control API. */
 export const DIFFERENT_QUERIES_MAX = 150_000
 
 interface Group {

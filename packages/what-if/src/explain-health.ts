@@ -15,8 +15,8 @@ import {
 import { parsePoolId } from '@windrose/text'
 
 /**
- * What a decision does not tell by itself. If all endpoints are down, it answers them like healthy ones. And a site that it leaves out
- * as down is a reason only if the client would get that site otherwise.
+ * The facts about health that a decision does not show by itself. If all endpoints are down, it answers them like healthy ones. And a site
+ * that it leaves out as down is a reason only if the client would get that site otherwise.
  */
 export function explainHealth(
   { service, family, classOf = UNPLACED, decision }: ExplainedDecision & { readonly family: Family },
@@ -34,7 +34,7 @@ export function explainHealth(
   return { usualSites: [...usualSites], ...(down.length > 0 && { down: down.map(({ id }) => id) }) }
 }
 
-/** An area has many networks to explain. */
+/** The memoized copy of each health table with all endpoints up, because an area has many networks to explain. */
 const ALL_UP = new WeakMap<HealthTable, HealthTable>()
 
 function allUpLike(health: HealthTable): HealthTable {

@@ -31,7 +31,7 @@ import { allUp, carryOver, underOverrides, withVerdicts } from './verdict-tables
 
 /** What is known of a server at an earlier time. */
 export interface PastState {
-  /** The present state, with the time, the overrides and the endpoints of sources of then. */
+  /** The present state, but with the time, the overrides and the endpoints of sources of that earlier time. */
   readonly present: PresentState
   /** The verdicts of then that differ from the present ones, by endpoint id. */
   readonly verdicts: ReadonlyMap<string, Verdict>
@@ -41,7 +41,7 @@ export interface PastState {
   readonly files: FileContents | undefined
   /** The format in which the server stored those files. It says which defaults they had. */
   readonly filesFormat: number
-  /** What is not as it was then. */
+  /** Notes on what could not be restored to that time. */
   readonly notes: readonly string[]
 }
 

@@ -126,7 +126,7 @@ function trusting(resolver: Address, snapshot: Snapshot): Snapshot {
 export class DatabaseReaders {
   readonly #opened = new Map<string, { readonly changedAt: number; readonly database: Database }>()
 
-  /** Undefined if the file has become unusable. The maps that were compiled from it stay in use. */
+  /** The opened database; undefined if the file has become unusable. The maps that were compiled from it stay in use. */
   reader(file: string): Database | undefined {
     const changedAt = statSync(file, { throwIfNoEntry: false })?.ctimeMs
     const known = this.#opened.get(file)
@@ -216,7 +216,7 @@ function explainedDecision(
   }
 }
 
-/** Steering knows only that some entry of `geo.networks` applies. This line names it. */
+/** The line of the trace that names an entry of `geo.networks`. Steering knows only that some entry applies. */
 function traceNetwork({ prefix, comment, until }: NonNullable<ExplainedClass['rule']>): Decision['trace'][number] {
   const end = until === undefined ? '' : ` until ${until.slice(0, 16)}Z`
   return { stage: 'client', text: `in network ${prefix}${end}${comment === '' ? '' : ` (${comment})`}` }

@@ -42,7 +42,7 @@ export function knownNames(configuration: Configuration): TargetNames {
   }
 }
 
-/** `web`, or `web/fra` if only this pool of the service is nested. A pool that stands for itself has none. */
+/** The reference to a nested service: `web`, or `web/fra` if only this pool of it is nested. A pool that stands for itself has none. */
 function referenceTo({ name, index, pools }: Service, services: readonly Service[]): string {
   const [first] = pools
   return first === undefined || pools.length === services[index]!.pools.length ? name : `${name}/${first.siteName}`

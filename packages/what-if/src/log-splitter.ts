@@ -4,7 +4,7 @@ export interface LogEntry {
   readonly text: string
 }
 
-/** Of a longer entry only one character more is kept. */
+/** The longest entry, in characters. Of a longer entry only one character more is kept. */
 export const ENTRY_MAX = 65_536
 
 /** Cuts the pieces of a text into lines. If it begins with an array, or an object of several lines, it cuts out the objects. */

@@ -7,7 +7,7 @@ import { formatFirst, formatOverrideTarget, isGlob, listedId, type OverrideTarge
 
 /** What was set at run time, and refers to the configuration by name. It can be sent to another thread. */
 export interface Referrers {
-  /** Those in force, and planned ones. */
+  /** The overrides that are in force or planned. */
   readonly overrides: readonly Override[]
   /** The lists that have endpoints. */
   readonly lists: readonly Pick<AddedEndpoint, 'service' | 'site' | 'source' | 'team'>[]
@@ -87,7 +87,7 @@ function ofOverride({ id, action, target }: Override, why?: string): Orphan {
   return { kind: 'override', name: id, message, publicMessage: message }
 }
 
-/** Each machine that registers has a list of its own, so those of one pool count as one. */
+/** The orphans among the lists of sources. Each machine that registers has a list of its own, so those of one pool count as one. */
 function ofLists(configuration: Configuration, lists: Referrers['lists']): readonly Orphan[] {
   const pools = new Map<string, { readonly lack: string | undefined; problem?: string; readonly sources: string[] }>()
   for (const { service, site, source, team } of lists) {
@@ -146,7 +146,7 @@ function formatLack(kind: NameKind, name: string): string {
   return `there is no ${kind} "${name}"`
 }
 
-/** For a host that has not registered, the service of its template. */
+/** The service of a name. For a host that has not registered, it is the service of its template. */
 function serviceOf({ services, templates }: Configuration, name: string): Service | undefined {
   return indexServices(services).get(name) ?? services[templateOf(templates, name)?.service ?? -1]
 }

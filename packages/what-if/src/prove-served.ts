@@ -12,7 +12,7 @@ export interface ProofTask {
   readonly overrides: readonly Override[]
 }
 
-/** Verdicts of checks play no part: failures are what a guarantee is about. */
+/** Proves the guarantees for what a server serves. Verdicts of checks play no part: failures are what a guarantee is about. */
 export function proveServed({ configuration, maps, overrides }: ProofTask): {
   readonly proofs: readonly GuaranteeProof[]
 } {
@@ -20,7 +20,9 @@ export function proveServed({ configuration, maps, overrides }: ProofTask): {
   return { proofs: proveGuarantees(configuration, maps, { health }) }
 }
 
-/** A guarantee is about every client at every time, so each override counts in full and now. */
+/**
+ * An override without its share and its times. A guarantee is about every client at every time, so each override counts in full and now.
+ */
 export function inFull({ id, target, action, reason, author, createdAt }: Override): Override {
   return { id, target, action, reason, author, createdAt }
 }

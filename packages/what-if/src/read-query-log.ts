@@ -6,14 +6,14 @@ import { ENTRY_MAX, type LogEntry, LogSplitter } from './log-splitter.ts'
 
 /** A recorded query, which may stand for several equal ones. */
 export interface RecordedQuery {
-  /** The first line is 1. */
+  /** The number of its line, from 1. */
   readonly line: number
   readonly qname: Name
   readonly qtype: number
   /** The client subnet that the resolver sent; without one the resolver's address counts. */
   readonly client?: Prefix
   readonly resolver: Address
-  /** Epoch milliseconds. */
+  /** When it was asked, in epoch milliseconds. */
   readonly timeMs?: number
   /** How often it was asked; above 0. */
   readonly count: number
@@ -25,12 +25,14 @@ interface BadLine {
   readonly reason: string
 }
 
+/** The queries of a log, and the lines that could not be used. */
 export interface RecordedQueries extends BadLines {
   readonly queries: readonly RecordedQuery[]
 }
 
+/** The lines of a log that could not be used. */
 export interface BadLines {
-  /** The first hundred. */
+  /** The first hundred of them. */
   readonly bad: readonly BadLine[]
   readonly badLeftOut: number
 }
@@ -86,7 +88,7 @@ interface LineFields {
   readonly resolver?: unknown
   readonly time?: unknown
   readonly count?: unknown
-  /** Where a condensed log had the query. */
+  /** The line of the original log, if this one is condensed. */
   readonly line?: unknown
 }
 
@@ -98,10 +100,10 @@ class LineReader {
   readonly #resolvers: Map<string, Address | undefined> = new Map()
 
   #columns: Columns | undefined
-  /** That of the header. Cells may contain the others. */
+  /** The separator of the header. Cells may contain the other separators. */
   #separator: string | undefined
 
-  /** Returns a string with the reason if the line is invalid, and undefined for a header. */
+  /** Reads one line. Returns a string with the reason if the line is invalid, and undefined for a header. */
   read(text: string, line: number): RecordedQuery | string | undefined {
     if (text.length > ENTRY_MAX) return `longer than ${ENTRY_MAX} characters`
     const fields = text.trimStart().startsWith('{') ? readJson(text.trim()) : this.#readCells(text)
@@ -184,7 +186,7 @@ const HEADINGS = new Map(
   }).flatMap(([key, words]) => words.split(' ').map((word) => [word, key as keyof LineFields] as const)),
 )
 
-/** Returns the reason if the cells are not a query. `header` is undefined if the file has none. */
+/** The fields of a row, or the reason why its cells are not a query. `header` is undefined if the file has none. */
 function fieldsOf(cells: readonly string[], header: Columns | undefined): LineFields | string {
   const columns = header ?? USUAL_COLUMNS
   const given = cells.findLastIndex((cell) => cell !== '') + 1
@@ -202,7 +204,7 @@ function fieldsOf(cells: readonly string[], header: Columns | undefined): LineFi
   return /^#|:\/\/|[,;"`\s]/.test(name) ? `invalid name "${cut(name)}": expected one such as www.example.com` : fields
 }
 
-/** `1,200` is 1200, except between semicolons: spreadsheets use those where the comma is the decimal mark. */
+/** Reads the count of a query. `1,200` is 1200, except between semicolons: spreadsheets use those where the comma is the decimal mark. */
 function countOf(written: unknown, separator: string | undefined): number | { readonly problem: string } {
   if (written === undefined) return 1
   const refusal = { problem: 'expected a number above 0' }
@@ -220,7 +222,7 @@ function readJson(text: string): LineFields | string {
   }
 }
 
-/** A time without a zone is taken as UTC: only the time between the first query and the last one counts. */
+/** Reads the time of a query. A time without a zone is taken as UTC: only the time between the first query and the last one counts. */
 function timeOf(time: unknown): number | undefined | { readonly problem: string } {
   if (time === undefined || time === null) return undefined
   // Seconds since 1970 will not reach this, and milliseconds have long passed it.

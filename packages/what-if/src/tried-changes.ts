@@ -16,12 +16,13 @@ export interface TriedChanges {
   readonly warnings: readonly string[]
 }
 
+/** The empty set of changes. */
 export const NO_CHANGES: TriedChanges = { assumed: [], drains: [], changes: [], warnings: [] }
 
 /** The changes as requested. */
 export type RequestedChanges = Pick<WhatIf, 'kill' | 'drain' | 'set'>
 
-/** Reads targets with the names of the configuration after the change. An invalid one gives a sentence. */
+/** Reads the requested changes with the names of the configuration after the change, or says which target is invalid. */
 export function readChanges(
   { kill, drain, set }: RequestedChanges,
   configuration: Configuration,
@@ -63,7 +64,7 @@ interface Change {
   readonly share?: string | undefined
 }
 
-/** `fra`, or `fra=25%` for a share of its clients. */
+/** Reads a drain: `fra`, or `fra=25%` for a share of its clients. */
 function readDrain(text: string): Change {
   const [, site = text, share] = /^([^=]*)=(.*)$/.exec(text) ?? []
   return { target: `site:${site}`, state: 'drained', change: `drain ${text}`, share }

@@ -27,12 +27,12 @@ export interface CheckedEndpoints {
   readonly health: HealthTable
 }
 
-/** All endpoints are up. */
+/** The verdicts of a configuration in which all endpoints are up. */
 export function allUp(configuration: VerdictTable): CheckedEndpoints {
   return { configuration, health: fillHealth(createTable(configuration).health, UP) }
 }
 
-/** All endpoints are up, but for those that are passive now. */
+/** A table in which all endpoints are up, except those that are passive now. */
 export function allAlive(configuration: VerdictTable, health: HealthTable): HealthTable {
   return mapCells(configuration, health, (cell) => (cell.state === 'passive' ? PASSIVE : UP))
 }

@@ -40,6 +40,7 @@ interface Candidate {
   readonly candidate?: ConfigurationFiles | undefined
 }
 
+/** Asks where the clients of a service go now, or during a drain. */
 export interface ClientsTask {
   readonly kind: 'clients'
   readonly present: PresentState
@@ -49,7 +50,7 @@ export interface ClientsTask {
 }
 
 interface WhatIfBodies {
-  /** A `SimulationBody`. As objects, its megabytes would hold up the thread that receives them for most of a second. */
+  /** A `SimulationBody` as JSON. As objects, its megabytes would hold up the thread that receives them for most of a second. */
   readonly simulate: { readonly json: string }
   readonly clients: CountedClients
   readonly plan: ComputedPlan
@@ -60,14 +61,14 @@ interface WhatIfBodies {
   readonly pack: ReturnType<typeof packBareRevision>
 }
 
-/** `unavailable` is a sentence that states why there is no answer. */
+/** The result of a task. `unavailable` is a sentence that states why there is no answer. */
 export type WhatIfResult<Task extends WhatIfTask = WhatIfTask> =
   WhatIfBodies[Task['kind']] | WhatIfRefusal | { readonly unavailable: string }
 
-/** Runs such tasks. */
+/** Runs what-if tasks, usually in another thread. */
 export interface WhatIfRunner {
   /**
-   * `caller` has asked for it; by default the server itself. With `signal` the task leaves the line, or stops. A task that `isUrgent`
+   * Runs a task for `caller`, by default the server itself. With `signal` the task leaves the queue, or stops. A task that `isUrgent`
    * belongs to a rollback, and waits for no other kind.
    */
   run<Task extends WhatIfTask>(

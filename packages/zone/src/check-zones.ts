@@ -34,7 +34,10 @@ export function checkZones(zones: readonly Zone[]): Problem[] {
   return sortProblems(problems)
 }
 
-/** Resolvers that know the parent find such a child only because the same server answers for both zones. */
+/**
+ * Checks that a parent zone delegates a served child. Resolvers that know the parent find such a child only because the same server answers
+ * for both zones.
+ */
 function checkDelegated(child: Zone, parent: Zone): Problem[] {
   if (isDelegated(parent, child.apex)) return []
   if (parent.isSigned) {

@@ -10,7 +10,9 @@ export interface Zone extends CompiledZone {
   readonly isSigned: boolean
   /** The apexes of served zones directly inside this one. They exist in it even if it does not delegate them. */
   readonly children: readonly Name[]
-  /** Zones with equal keys have equal images. What is made from a zone is kept under its key: see BuildCache. */
+  /**
+   * A key of the zone's content: zones with equal keys have equal images. What is made from a zone is kept under its key: see BuildCache.
+   */
   readonly key: string
 }
 

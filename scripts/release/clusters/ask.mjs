@@ -9,7 +9,9 @@ import { createSocket } from 'node:dgram'
 const [name = '', ...servers] = process.argv.slice(2)
 const labels = name.split('.').flatMap((label) => [label.length, ...Buffer.from(label)])
 const QUERY = Buffer.from([0, 1, 0, 0, 0, 1, 0, 0, 0, 0, 0, 0, ...labels, 0, 0, 1, 0, 1])
-/** A compressed name, the type, the class, the TTL and the length come before the address. */
+/**
+ * The offset of the first address in a response. A compressed name, the type, the class, the TTL and the length come before the address.
+ */
 const ADDRESS_AT = QUERY.length + 12
 const TIMEOUT_MS = 2000
 

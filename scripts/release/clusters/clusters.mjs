@@ -7,6 +7,7 @@ import { claim, LAB, lab, MACHINES, on, until } from './lab.mjs'
 import { formatApplication, formatIngressController } from './manifests.mjs'
 import { NOTICES } from './world.mjs'
 
+/** The /24 of each site. */
 export const NETWORKS = { fra: '192.0.2', iad: '198.51.100', sin: '203.0.113' }
 /** @typedef {keyof typeof NETWORKS} Site */
 /** @param {Site} site */

@@ -13,7 +13,7 @@ const IMAGE = 'registry.example.com/windrose'
 const FRA = ingressOf('fra')
 const IAD = ingressOf('iad')
 const BOTH = /** @type {const} */ (['fra', 'iad'])
-/** A ticket waits for a minute. */
+/** How long to wait for a ticket, which is itself held back for a minute. */
 const TICKET_MS = 75_000
 const queries = new Queries()
 
@@ -25,6 +25,7 @@ const upgrade = (more = '') =>
 /** The steps of the scenario, in their order. */
 export const SCENES = [install, changeServers, changeApplications, fail, grow, loseCluster]
 
+/** Plays all scenes on the clusters. */
 export async function playKubernetes() {
   const page = new Page('clusters', 'operator')
   for (const scene of SCENES) await scene(page)
@@ -32,7 +33,7 @@ export async function playKubernetes() {
 }
 
 /**
- * In place of the Internet: no download of geo data, and the router as the server that shows a connection.
+ * Keeps a cluster inside the lab. In place of the Internet: no download of geo data, and the router as the server that shows a connection.
  * @param {string} site
  */
 function keepInside(site) {
@@ -117,7 +118,7 @@ async function fail() {
   await stopAndStart('traefik', 'the ingress controller is gone')
 }
 
-/** A site that has failed gets its clients back in steps. */
+/** Waits until a site that has failed has all its clients back. They return in steps. */
 async function untilBack() {
   const outcomes = () => [...new Set(queries.since(Date.now() - 20_000).map(({ outcome }) => outcome))].join()
   await until(outcomes, only(FRA), 600)

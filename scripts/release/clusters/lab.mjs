@@ -9,6 +9,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { ROOT } from '../../run.mjs'
 
 const SCRIPT = join(ROOT, 'scripts/release/clusters/lab.sh')
+/** The folder of the lab. */
 export const LAB = /** @type {string} */ (process.env['LAB'])
 /** The numbers of the machines. The operator works on the router. */
 export const MACHINES = { operator: 0, fra: 1, iad: 2, sin: 3, docker: 4 }

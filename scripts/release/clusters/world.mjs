@@ -7,10 +7,11 @@ import { ROOT, run } from '../../run.mjs'
 import { LAB, lab, MACHINES, on } from './lab.mjs'
 import { writeNodeImages } from './node-images.mjs'
 
-/** The router answers here in place of the root servers, which name servers ask to find out whether they are cut off. */
+/** The address at which the router answers in place of the root servers. Name servers ask it to find out whether they are cut off. */
 export const CONTROL = '10.0.0.1:53'
-/** The receiver of pages and tickets, and the file that gets a line for each. */
+/** The URL of the receiver of pages and tickets. */
 export const RECEIVER = 'http://10.0.0.1:8080/'
+/** The file that gets a line for each page and ticket. */
 export const NOTICES = join(LAB, '0/notices')
 
 const RECEIVE = `require('http').createServer(async (request, response) => {
@@ -19,6 +20,7 @@ const RECEIVE = `require('http').createServer(async (request, response) => {
   response.end()
 }).listen(8080, '10.0.0.1')`
 
+/** Starts the router with its mocks, and loads the images that the lab needs. */
 export async function startWorld() {
   await lab('world')
   await lab('image', 'docker.io/library/traefik:3', 'traefik')
@@ -35,7 +37,7 @@ export async function startWorld() {
   await on('docker', 'ln -s $LAB/clone windrose')
 }
 
-/** The users of the lab may be unable to read this tree, or the Node.js that runs it. */
+/** Copies this tree into the lab. Its users may be unable to read the tree, or the Node.js that runs it. */
 export function copyTree() {
   const clone = join(LAB, 'clone')
   const files = execFileSync('git', ['ls-files', '-z', '--cached', '--others', '--exclude-standard'], { cwd: ROOT })

@@ -12,15 +12,17 @@ import { ROOT } from '../../run.mjs'
 export const ADDRESS = { guest: '192.0.2.53', host: '192.0.2.1', fra: '192.0.2.10', iad: '192.0.2.11' }
 
 /**
- * Emulation needs no KVM. With -icount the guest's clock counts its instructions, so a busy host causes no time-outs in it.
- * With `snapshot` its writes go to a temporary file, and the cached image stays as it is.
+ * The arguments of qemu. Emulation needs no KVM. With -icount the guest's clock counts its instructions, so a busy host causes no time-outs
+ * in it. With `snapshot` its writes go to a temporary file, and the cached image stays as it is.
  */
 const QEMU = `-accel tcg -icount shift=0,sleep=on -cpu Westmere -smp 1 -m 512 -nodefaults -display none
   -kernel vmlinuz -initrd initrd.img -drive file=disk.img,format=raw,if=virtio,snapshot=on -device virtio-rng-pci
   -nic tap,ifname=tap0,script=no,downscript=no,model=virtio-net-pci`.split(/\s+/)
 const KERNEL = 'root=/dev/vda rw console=ttyS0 net.ifnames=0 mitigations=off tsc=reliable cryptomgr.notests quiet'
 
-/** The image has no time service, so the download is all that would aim at the internet. */
+/**
+ * Commands that point the geo update at this host. The image has no time service, so that download is all that would aim at the internet.
+ */
 const LOCAL_GEO_SOURCE = `mkdir /etc/systemd/system/windrose-geo.service.d
   printf '[Service]\\nEnvironment="OPTIONS=--url http://${ADDRESS.host}/geo.mmdb"\\n' > /etc/systemd/system/windrose-geo.service.d/source.conf`
 
@@ -140,7 +142,7 @@ export class Guest {
     return until('the guest has started its units', async () => /running|degraded/.test(await readState()))
   }
 
-  /** Nobody else is on the link, so the guest's host key needs no check. */
+  /** The options of `ssh` and `scp`. Nobody else is on the link, so the guest's host key needs no check. */
   #sshOptions() {
     const options = `BatchMode=yes IdentitiesOnly=yes ConnectTimeout=60 ServerAliveInterval=30 LogLevel=error
       StrictHostKeyChecking=no UserKnownHostsFile=/dev/null`.split(/\s+/)

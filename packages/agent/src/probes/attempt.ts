@@ -10,15 +10,15 @@ import type { ProbeSignal } from './probe-signal.ts'
  */
 export class Attempt {
   readonly result: Promise<ProbeResult>
-  /** Reported as the reason if the deadline passes: `no answer`. */
+  /** What the probe waits for. It is the reason if the deadline passes: `no answer`. */
   waitingFor = 'no connection'
-  /** While the agent's resolver is asked and may itself be silent, a passed deadline reveals nothing about the target. */
+  /** Whether the agent's resolver is being asked and may itself be silent. A passed deadline then reveals nothing about the target. */
   isResolving = false
-  /** The target has asked for fewer requests. */
+  /** Whether the target has asked for fewer requests. */
   isRateLimited = false
   /** The application seems to run, even if the probe fails. A lost connection takes that back. */
   showsLife = false
-  /** While this is set, a lost connection does not end the probe, which will open another. */
+  /** Whether the probe will open another connection if this one is lost. */
   mayReconnect = false
   readonly timeoutMs: number
   #settle: (result: ProbeResult) => void = () => undefined
@@ -102,7 +102,10 @@ export class Attempt {
     this.#awaitsPacket = true
   }
 
-  /** The kernel connects without this thread, so short delays do not extend that wait. A large site that fails causes many. */
+  /**
+   * Notes that a connection is being opened. The kernel connects without this thread, so short delays do not extend that wait. A large site
+   * that fails causes many.
+   */
   beginConnect(): void {
     this.awaitPacket('no connection')
     this.#busyBefore = this.#busyMs()
@@ -113,7 +116,7 @@ export class Attempt {
     this.#busyBefore = undefined
   }
 
-  /** The connection is open, and the request goes out now. */
+  /** Notes that the connection is open, and that the request goes out now. */
   beginExchange(): void {
     this.#exchangeFrom = this.#ranMs
   }

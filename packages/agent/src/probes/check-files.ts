@@ -56,7 +56,7 @@ export class CheckFiles {
     return this.#programs.get(program)
   }
 
-  /** Without the newline that editors add at the end. */
+  /** The text of a file, without the newline that editors add at the end. */
   textOf(name: string): string {
     return this.#texts.get(name)
   }

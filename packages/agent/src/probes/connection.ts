@@ -6,7 +6,7 @@ import type { Probing } from './probing.ts'
 import { type Connection, startTls, type TlsRequest } from './tls/connection.ts'
 
 interface ConnectionOptions {
-  /** If undefined, the connection does not use TLS. */
+  /** The settings of TLS; undefined for a plain connection. */
   readonly tls?: TlsRequest | undefined
 }
 
@@ -47,7 +47,7 @@ function proxyLine({ localAddress = '', localPort }: Socket, address: string, po
   return `PROXY TCP${isIP(to!)} ${from} ${to} ${localPort} ${port}\r\n`
 }
 
-/** Version 2 has the command LOCAL for health checks, which needs no addresses (section 2.2). */
+/** The header of the PROXY protocol, version 2. It has the command LOCAL for health checks, which needs no addresses (section 2.2). */
 const PROXY_V2_LOCAL = Buffer.from('0d0a0d0a000d0a515549540a20000000', 'hex')
 
 /**

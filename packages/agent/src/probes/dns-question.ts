@@ -29,6 +29,7 @@ type DnsResult =
   /** A response to another query. */
   | { readonly kind: 'unrelated' }
 
+/** Compares a response with what the check expects. `id` is that of the query. */
 export function checkResponse(octets: Buffer, check: DnsCheck, id: number): DnsResult {
   const response = parseMessage(octets)
   if ('malformed' in response) return { kind: 'bad', reason: 'not a DNS response' }
@@ -50,7 +51,7 @@ function questionOf({ qname, qtype }: DnsCheck) {
   return { qname: name, qtype: rtypeOf(qtype)! }
 }
 
-/** Some servers omit the question in error responses. */
+/** Whether a response is to the check's question. Some servers omit the question in error responses. */
 function asksFor({ questions: [question], rcode }: Message, check: DnsCheck): boolean {
   if (question === undefined) return rcode !== 0
   const { qname, qtype } = questionOf(check)

@@ -50,7 +50,7 @@ type LoadedLibc = Libc | { readonly problem: string }
 
 let loaded: Promise<LoadedLibc> | undefined
 
-/** Loaded for the first ICMP check, because most agents have none. */
+/** Loads the C library, once. That waits for the first ICMP check, because most agents have none. */
 function loadLibc(): Promise<LoadedLibc> {
   loaded ??= load()
   return loaded

@@ -29,7 +29,7 @@ export function matchPassive(attempt: Attempt, { body, bodyMatches }: PassiveBod
 
 const LIMIT_MS = 100
 const REST_MS = 60_000
-/** A script has a time limit that also interrupts a running regular expression. Nothing else in Node does. */
+/** The script that runs a pattern. Its time limit also interrupts a running regular expression, which nothing else in Node does. */
 const TEST = new Script('new RegExp(pattern, "u").test(text)')
 const context = createContext({})
 const slowUntil = new Map<string, number>()

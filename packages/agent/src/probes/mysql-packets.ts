@@ -12,6 +12,7 @@ type MysqlReply =
   | MysqlError
   | Unreadable
 
+/** An error packet of a MySQL or MariaDB server. */
 export interface MysqlError {
   readonly kind: 'error'
   readonly code: number
@@ -25,7 +26,7 @@ const HEADER_LENGTH = 4
 const OK_PACKET = 0x00
 const PROTOCOL_10 = 0x0a
 const ERROR_PACKET = 0xff
-/** No message of the connection phase is this long. A greater length means that this is another protocol. */
+/** The size limit of a packet. No message of the connection phase is this long, so a greater length means another protocol. */
 const PACKET_LIMIT = 4096
 
 const CLIENT_LONG_PASSWORD = 0x1
@@ -35,6 +36,7 @@ const CLIENT_SECURE_CONNECTION = 0x8000
 const CLIENT_PLUGIN_AUTH = 0x8_0000
 const UTF8_GENERAL_CI = 33
 
+/** Parses the first message of a server. */
 export function parseMysqlGreeting(octets: Buffer): MysqlGreeting {
   const payload = readPacket(octets)
   if ('kind' in payload) return payload
@@ -45,6 +47,7 @@ export function parseMysqlGreeting(octets: Buffer): MysqlGreeting {
   return { kind: 'greeting', version: payload.toString('latin1', 1, end), offersTls: (capabilities & CLIENT_SSL) !== 0 }
 }
 
+/** Parses the reply to a login. */
 export function parseMysqlReply(octets: Buffer): MysqlReply {
   const payload = readPacket(octets)
   if ('kind' in payload) return payload
@@ -68,6 +71,7 @@ function readPacket(octets: Buffer): Buffer | MysqlError | Unreadable {
   return { kind: 'error', code: payload.readUInt16LE(1), message: payload.toString('utf8', hasState ? 9 : 3) }
 }
 
+/** A packet with its length and sequence number. */
 export function composePacket(number: number, payload: Buffer): Buffer {
   const header = Buffer.alloc(HEADER_LENGTH)
   header.writeUIntLE(payload.length, 0, 3)
@@ -75,13 +79,13 @@ export function composePacket(number: number, payload: Buffer): Buffer {
   return Buffer.concat([header, payload])
 }
 
-/** SSLRequest: the TLS handshake follows it. */
+/** The packet SSLRequest. The TLS handshake follows it. */
 export const TLS_REQUEST: Buffer = composePacket(1, composeCapabilities(true))
 
-/** COM_QUIT. */
+/** The packet COM_QUIT. */
 export const QUIT: Buffer = composePacket(0, Buffer.from([1]))
 
-/** HandshakeResponse41 for a user without a password. */
+/** The packet HandshakeResponse41 for a user without a password. */
 export function composeLogin(user: string, isTls: boolean): Buffer {
   const account = Buffer.from(`${user}\0\0mysql_native_password\0`)
   return composePacket(isTls ? 2 : 1, Buffer.concat([composeCapabilities(isTls), account]))

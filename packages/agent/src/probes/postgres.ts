@@ -55,8 +55,9 @@ function checkReply(attempt: Attempt, connection: Connection, answer: PostgresAn
 const NOT_POSTGRES = 'not a PostgreSQL answer'
 
 /**
- * SQLSTATE class 28 is about the user, 3D about the database. A server that reports them is up, as for pg_isready. PgBouncer gives
- * all its errors the code 08P01, also when it is full or has lost its database, so only the text tells them apart.
+ * Whether an error shows that the server is up. SQLSTATE class 28 is about the user, 3D about the database. A server that reports them is
+ * up, as for pg_isready. PgBouncer gives all its errors the code 08P01, also when it is full or has lost its database, so only the text
+ * tells them apart.
  */
 function isAboutTheUser({ sqlstate, message }: PostgresAnswer & { readonly kind: 'error' }): boolean {
   return sqlstate === '08P01' ? POOLER_REFUSAL.test(message) : /^(28|3D)/.test(sqlstate)

@@ -5,7 +5,7 @@ export interface ProbeSignal {
   removeEventListener(type: 'abort', listener: () => void): void
 }
 
-/** Lighter than an AbortController, which makes an event and an error with a stack for each abort. */
+/** An abort signal for probes. It is lighter than an AbortController, which makes an event and an error with a stack for each abort. */
 export class ProbeAbort implements ProbeSignal {
   aborted = false
   /** A set would make a new table for each probe, which lives until the next one. */

@@ -19,7 +19,7 @@ export interface Probing extends ProbeHooks {
   readonly surroundings: ProbeSurroundings
 }
 
-/** Shared by all probes of a process. */
+/** What all probes of a process share. */
 export interface ProbeSurroundings {
   readonly resolveName: ResolveName
   readonly trust: TrustStore
@@ -41,28 +41,31 @@ export interface ProbeHooks {
   readonly onConnect?: (() => void) | undefined
   /** Called when the target has completed a TLS handshake, and its certificate is accepted. */
   readonly onHandshake?: (() => void) | undefined
-  /** The probes before this one may have used up a limit of the origin. */
+  /** Whether the probes before this one may have used up a limit of the origin. */
   readonly followsBurst?: boolean
-  /** For checks with `keep_connection`. */
+  /** The kept connection, for checks with `keep_connection`. */
   readonly reuse?: Reuse | undefined
-  /** For checks with `impliedHosts`. */
+  /** The earlier results, for checks with `impliedHosts`. */
   readonly earlier?: EarlierResults | undefined
-  /** Counts while `earlier` has no success: after a restart, or a change of timing. */
+  /** The name that passed before a restart or a change of timing. It counts while `earlier` has no success. */
   readonly recalled?: PassedHost | undefined
   /** Whether the check has passed with this name at any address. */
   readonly hasPassedElsewhere?: ((host: string) => boolean) | undefined
 }
 
+/** The host name with which a target has passed its check. */
 export interface PassedHost extends Pick<ProbeResult, 'searchIn'> {
   readonly host: string
 }
 
+/** What the earlier probes of a target have found. */
 export interface EarlierResults {
   readonly latest: ProbeResult
   /** The latest result of each outcome. */
   readonly results: Partial<Record<ProbeResult['outcome'], ProbeResult>>
 }
 
+/** Passes an open connection from one probe to the next. */
 export interface Reuse {
   /** The connection to use in place of a new one. */
   readonly idle: IdleConnection | undefined
@@ -70,6 +73,7 @@ export interface Reuse {
   left: IdleConnection | undefined
 }
 
+/** A connection that waits for the next probe. */
 export interface IdleConnection {
   readonly isOpen: boolean
   close(): void

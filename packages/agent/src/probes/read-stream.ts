@@ -1,7 +1,10 @@
 import type { Socket } from 'node:net'
 import type { Attempt } from './attempt.ts'
 
-/** Protocols with small messages never send more than this before their answer. If a server does, it speaks another protocol. */
+/**
+ * The most octets that are read before an answer. Protocols with small messages never send more than this before their answer. If a server
+ * does, it speaks another protocol.
+ */
 const STREAM_LIMIT = 65_536
 
 /**

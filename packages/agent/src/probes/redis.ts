@@ -73,7 +73,7 @@ function objectTo(reply: RespReply): string {
   return reply.kind === 'error' ? `the server says ${printableText(reply.text)}` : NOT_REDIS
 }
 
-/** RESP2, the protocol of Redis: commands are arrays of bulk strings. Only replies that fit on one line are read. */
+/** Encodes a command in RESP2, the protocol of Redis, as an array of bulk strings. Only replies that fit on one line are read. */
 
 export function composeCommand(...words: readonly string[]): Buffer {
   const parts = words.map((word) => `$${Buffer.byteLength(word)}\r\n${word}\r\n`)

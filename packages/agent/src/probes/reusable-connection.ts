@@ -4,7 +4,7 @@ import { endWithError } from './error-reason.ts'
 import type { IdleConnection, Probing } from './probing.ts'
 import type { Connection, TlsRequest } from './tls/connection.ts'
 
-/** Call it after a complete response, and before the probe ends, to leave the connection open for the next probe. */
+/** Leaves the connection open for the next probe. Call it after a complete response, and before the probe ends. */
 export type Keep = () => void
 
 /** Like `openConnection`, but takes the connection that the last probe has left, if any. `keep` is undefined if none is wanted. */

@@ -10,6 +10,7 @@ const KILL_GRACE_MS = 1000
 /** How a program ended, by exit code or signal, or why it could not start. */
 type ProgramEnd = EndedProgram | { readonly problem: string }
 
+/** The exit and output of a program that has ended. */
 export interface EndedProgram {
   readonly code: number | null
   readonly signal: NodeJS.Signals | null

@@ -39,7 +39,7 @@ export class CheckLoad {
     return this.#running + 1 <= maxConcurrent / 4 && this.#allowance >= Math.max(2, maxRate)
   }
 
-  /** For the probes that run in spare room. It ends them before others need that room. */
+  /** The abort signal of the probes that run in spare room. It ends them before others need that room. */
   get spare(): ProbeSignal {
     this.#spare ??= new ProbeAbort()
     return this.#spare
@@ -57,7 +57,7 @@ export class CheckLoad {
     if (this.#running > maxConcurrent / 2) this.endSpare()
   }
 
-  /** `result` is undefined if the probe was aborted. */
+  /** Counts the end of a probe. `result` is undefined if the probe was aborted. */
   end(result: ProbeResult | undefined): void {
     this.#running--
     if (result !== undefined) this.#results[result.outcome]++
@@ -98,6 +98,7 @@ export interface ProbeCounts {
   readonly skipped: Readonly<Record<SkipReason, number>>
 }
 
+/** The counts of probes for one check. */
 export interface CheckStats extends ProbeCounts {
   readonly name: string
   readonly type: Check['type']

@@ -87,7 +87,7 @@ export class Doubts {
     this.#endRun(watched)
   }
 
-  /** Call it when any probe begins. `isOnKept`: it uses the connection of an earlier one, whose silence proves nothing. */
+  /** Begins to watch a probe. Call it for each one. `isOnKept`: it uses the connection of an earlier one, whose silence proves nothing. */
   watch(id: string, isOnKept: boolean): ProbeWatch | undefined {
     const watched = this.#watched.get(id)
     if (watched === undefined) return undefined
@@ -139,7 +139,7 @@ export class Doubts {
     }
   }
 
-  /** An extra probe has found no room when its turn came. */
+  /** Notes that an extra probe has found no room when its turn came. */
   noteRefusal(id: string): void {
     this.#watched.get(id)!.run.isQueued = false
   }
@@ -253,7 +253,7 @@ export class Doubts {
 
 interface Watched {
   target: ProbeTarget
-  /** Of its latest successful probes. */
+  /** The durations of its latest successful probes. */
   durationsMs: readonly number[]
   /** When a probe without a connection is late. Undefined before the first success. */
   lateMs: number | undefined
@@ -271,11 +271,11 @@ interface Run {
   misses: number
   /** When the first missed probe began. */
   since?: number
-  /** An extra probe waits for its start. */
+  /** Whether an extra probe waits for its start. */
   isQueued: boolean
-  /** Its last failure was a complete response on a connection that stays open. */
+  /** Whether its last failure was a complete response on a connection that stays open. */
   isAnswered: boolean
-  /** A limiter explains its last failure. If that made others probe, their failures would keep the doubt alive. */
+  /** Whether a limiter explains its last failure. If that made others probe, their failures would keep the doubt alive. */
   mayBeLimit: boolean
   /** The sample that it is part of, and whether it has caused one. */
   sample?: { readonly size: number; missed: number }
@@ -297,8 +297,8 @@ function newRun(): Run {
 }
 
 /**
- * Twice the usual duration. The two slowest probes are left out: with a mean, one
- * retransmission would delay every doubt for the next minute.
+ * The time after which a probe is late. Twice the usual duration. The two slowest probes are left out: with a mean, one retransmission
+ * would delay every doubt for the next minute.
  */
 function overdueMs(durationsMs: readonly number[]): number {
   const usualMs = durationsMs.toSorted((a, b) => b - a)[Math.min(2, durationsMs.length >> 1)]!
@@ -312,6 +312,6 @@ const CROWD = 200
 const SAMPLE = 8
 const SAMPLES_BURST = 4
 const SAMPLE_MS = 500
-/** Each report makes every other process read a store. */
+/** The most doubts that are reported at once. Each report makes every other process read a store. */
 const REPORTS_BURST = 16
 const REPORTS_PER_SECOND = 4

@@ -19,11 +19,12 @@ export class DurationHistogram {
   }
 }
 
+/** The buckets and the sum of a `DurationHistogram`. */
 export interface DurationCounts {
   /** Number of durations up to each of DURATION_BOUNDS_MS, then the total. */
   readonly atMost: readonly number[]
   readonly sumMs: number
 }
 
-/** From an answer on the same machine to the longest common timeouts. */
+/** The upper bounds of the buckets: from an answer on the same machine to the longest common timeouts. */
 export const DURATION_BOUNDS_MS: readonly number[] = [1, 2.5, 5, 10, 25, 50, 100, 250, 500, 1000, 2500, 5000, 10_000]

@@ -31,7 +31,7 @@ export interface Entry {
   lastRun: Promise<unknown> | undefined
   /** The slot of its last counted probe. Undefined if that has proved nothing, so that the next probe counts. */
   countedSlot: number | undefined
-  /** So many of its next scheduled probes leave a kept connection, because a quick sample has failed on a new one. */
+  /** The number of its next scheduled probes that leave a kept connection, because a quick sample has failed on a new one. */
   newConnections: number
   /** How far its last new TLS connection got. The next one will probably get as far. A handshake that fails quickly counts too. */
   reached: 'nothing' | 'connection' | 'handshake'
@@ -43,7 +43,7 @@ export interface Entry {
   readonly removed: ProbeAbort
   /** Starts or skips its due probe. `waitedFor` is the limit of its check, if that has delayed it. */
   readonly start: (waitedFor: SkipReason | undefined) => void
-  /** They take its due probe, and an extra one, out of the line in which it waits. */
+  /** Takes its due probe out of the queue in which it waits. The next field does so for an extra one. */
   withdraw: Cancel | undefined
   withdrawExtra: Cancel | undefined
   /** Since when its due probe waits. */
@@ -57,7 +57,10 @@ export interface Entry {
   slot: number
 }
 
-/** A program may take a lock, or much memory, so it never runs twice at once for one target. */
+/**
+ * Runs a command after the target's last run has ended. A program may take a lock, or much memory, so it never runs twice at once for one
+ * target.
+ */
 export async function runAlone<Result>(entry: Entry, run: () => Promise<Result>): Promise<Result> {
   const own = entry.lastRun?.then(run) ?? run()
   entry.lastRun = own
@@ -71,7 +74,7 @@ export function slotAt({ firstSlotAt, target }: Entry, time: number): number {
   return Math.floor((time - firstSlotAt) / target.check.intervalMs + EARLY)
 }
 
-/** As a share of the interval. */
+/** By how much a timer may be early, as a share of the interval. */
 const EARLY = 0.02
 
 /** The first slot that starts at or after `time`. */

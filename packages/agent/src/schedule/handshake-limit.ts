@@ -158,7 +158,10 @@ const QUEUED_SHARE = 1 / 8
 /** Faster handshakes return 150 endpoints a second in the usual room. More would only go to those that hang. */
 const NEAR_SHARE = 1 / 32
 
-/** These take turns, so an endpoint that restarts does not wait behind all that have hung for days. */
+/**
+ * How a target's last handshakes went. These kinds take turns, so an endpoint that restarts does not wait behind all that have hung for
+ * days.
+ */
 type Outlook = 'answers' | 'hangs lately' | 'hangs'
 
 function groupOf(owner: Owner, outlook: Outlook): string {
@@ -169,8 +172,8 @@ const LATELY_MS = 120_000
 const ANSWERS_IN_A_ROW = 16
 
 /**
- * Both kinds together are as many handshakes as the renewals cause in half a timeout. So a front that carries the renewals answers
- * each before it is late (`Doubts`). With the default timeout, that is 12 of each kind.
+ * The room for the handshakes of one site. Both kinds together are as many handshakes as the renewals cause in half a timeout. So a front
+ * that carries the renewals answers each before it is late (`Doubts`). With the default timeout, that is 12 of each kind.
  */
 const ROOM: number = 0.95 * 60 * (RENEWALS_PER_SECOND / 4)
 

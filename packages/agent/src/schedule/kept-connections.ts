@@ -11,11 +11,11 @@ interface Kept {
   readonly connection: IdleConnection
   readonly openedAt: number
   isBusy: boolean
-  /** Some probe on it has passed, so it may lead to a process that new connections no longer reach. */
+  /** Whether some probe on it has passed, so it may lead to a process that new connections no longer reach. */
   hasPassed: boolean
-  /** Its turn to be renewed has come. It is used until the origin has room for a handshake. */
+  /** Whether its turn to be renewed has come. It is used until the origin has room for a handshake. */
   isDue: boolean
-  /** A new connection has failed during its probe. */
+  /** Whether a new connection has failed during its probe. */
   isRefuted: boolean
 }
 
@@ -65,7 +65,7 @@ export class KeptConnections {
     return this.#kept.size >= this.#max
   }
 
-  /** Call it for each target that comes or goes. */
+  /** Counts a target that comes or goes. */
   count({ keepConnectionMs, intervalMs }: Check, change: 1 | -1): void {
     if (keepConnectionMs !== undefined) this.#probeRate += (1000 * change) / intervalMs
   }
@@ -105,7 +105,10 @@ export class KeptConnections {
     this.#erring.delete(id)
   }
 
-  /** Undefined if the old connection proves nothing, as when a firewall has dropped it. The caller must then probe again. */
+  /**
+   * Probes a target, on its kept connection if it has one. Undefined if the old connection proves nothing, as when a firewall has dropped
+   * it. The caller must then probe again.
+   */
   async probe(
     target: ProbeTarget,
     signal: ProbeSignal,

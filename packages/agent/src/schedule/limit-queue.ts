@@ -39,7 +39,7 @@ export class LimitQueue {
     this.#queue.delete(start)
   }
 
-  /** Call it when a probe of the check has ended. */
+  /** Starts waiting probes. Call it when a probe of the check has ended. */
   admit(): void {
     this.#queue.admit()
   }
@@ -57,5 +57,8 @@ export class LimitQueue {
   }
 }
 
-/** A check with a low rate saves up only one probe, so a late look would waste some of its rate. */
+/**
+ * The longest wait before the queue is looked at again. A check with a low rate saves up only one probe, so a late look would waste some of
+ * its rate.
+ */
 const POLL_MAX_MS = 100

@@ -27,7 +27,7 @@ export class LostTime {
     return this.#busyMs
   }
 
-  /** Milliseconds since the start. */
+  /** The lost time since the start, in milliseconds. */
   get ms(): number {
     const lateMs = Math.max(0, this.#now() - this.#polledAt - POLL_MS)
     // A pause may have begun right after the last poll.

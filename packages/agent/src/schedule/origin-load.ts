@@ -2,7 +2,7 @@ import { type Check, isGatewayError, type ProbeResult } from '@windrose/health'
 
 /** The burst of the strictest limit that is expected to have one. Its rate is two probes in each interval. */
 export const BURST = 5
-/** By so much the load at the origin may differ from the computed one. */
+/** By how much the load at the origin may differ from the computed one. */
 const JITTER = 0.3
 
 /** A probe as its origin's load has counted it. */
@@ -10,7 +10,7 @@ export interface LoadedProbe {
   readonly startedAt: number
   /** The served load when it began. */
   readonly load: number
-  /** That is more than a strict limit admits, and the origin has not borne as much. */
+  /** Whether that load is more than a strict limit admits, and than the origin has borne. */
   readonly followsBurst: boolean
 }
 
@@ -37,7 +37,7 @@ export class OriginLoad {
     return countLoad(this.#sentUntil - now, intervalMs)
   }
 
-  /** Call it when any probe begins. */
+  /** Counts a probe that begins. Call it for each one. */
   begin({ intervalMs }: Check, now: number): LoadedProbe {
     const load = countLoad(this.#servedUntil - now, intervalMs)
     this.#sentUntil = Math.max(this.#sentUntil, now) + intervalMs / 2

@@ -19,6 +19,7 @@ const LOAD_MAX: Readonly<Record<Evidence, number>> = {
   comparison: Number.POSITIVE_INFINITY,
 }
 
+/** The reason for an extra probe. `LOAD_MAX` explains each. */
 export type Evidence = 'hint' | 'pattern' | 'verdict' | 'comparison'
 
 /** What `OriginPace` needs to know of a probe that has ended. */
@@ -193,7 +194,7 @@ export class OriginPace {
   }
 }
 
-/** In failed probes, with the follow-ups: about two minutes by default. */
+/** The failed probes, with follow-ups, after which a place first rests: about two minutes by default. */
 const FIRST_REST = 30
 const REST_PROBES = 3
 /** So many withheld failures stop the samples of a pattern. Fewer stay below a verdict. */

@@ -1,6 +1,6 @@
 import type { ProbeTarget } from '@windrose/health'
 
-/** Undefined stands for the platform. */
+/** The team that owns a target; undefined stands for the platform. */
 export type Owner = ProbeTarget['owner']
 
 /** How many targets or running probes each owner has. */

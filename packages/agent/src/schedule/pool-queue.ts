@@ -13,7 +13,7 @@ export class PoolQueue<Item> {
     return this.#groups.size
   }
 
-  /** The oldest first. */
+  /** The items of a group, or of one of its pools, oldest first. */
   itemsOf(group: string, pool?: string): Iterable<Item> {
     return pool === undefined ? this.#byGroup.itemsOf(group) : (this.#groups.get(group)?.byPool.itemsOf(pool) ?? [])
   }

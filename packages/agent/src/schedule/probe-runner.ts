@@ -13,7 +13,7 @@ import { type Lane, StartQueue } from './start-queue.ts'
 
 export interface RunnerOptions {
   readonly clock: Timing
-  /** Never rejects, and ends soon after the signal aborts. */
+  /** Runs one probe. Never rejects, and ends soon after the signal aborts. */
   readonly probe: (target: ProbeTarget, signal: ProbeSignal, hooks: ProbeHooks, pace?: Pace) => Promise<ProbeResult>
   readonly onResult: (target: ProbeTarget, result: ProbeResult) => void
   /** Called for the probes that a `Sampler` picks, also if another probe has overtaken them. */
@@ -73,7 +73,7 @@ export class ProbeRunner {
       .toArray()
   }
 
-  /** The totals include the checks that are gone, so they never fall. */
+  /** The counts of all checks. They include the checks that are gone, so they never fall. */
   get totals(): ProbeCounts {
     return sumCounts([this.#forgotten, ...this.checks])
   }
@@ -101,7 +101,7 @@ export class ProbeRunner {
     return load
   }
 
-  /** Call it for each target that comes or goes. */
+  /** Counts a target that comes or goes. */
   count({ check, owner }: ProbeTarget, change: 1 | -1): void {
     const load = this.loadOf(check)
     this.#targets.add(owner, change)
@@ -161,13 +161,16 @@ export class ProbeRunner {
     this.#queue.add(awaitLimit, lane, entry.target.owner)
   }
 
-  /** A renewal must not make a target wait that is about to return. One that gets errors may need a new connection to return. */
+  /**
+   * Whether the kept connection of a target may be renewed now. A renewal must not make a target wait that is about to return. One that
+   * gets errors may need a new connection to return.
+   */
   #mayRenew(target: ProbeTarget): boolean {
     if (!this.#options.isLost(target.id)) return this.#handshakes.hasSpareRoom(target)
     return this.#handshakes.hasRoom(target) || this.#connections.isErring(target.id)
   }
 
-  /** No probe waits for its origin if its failure could change a vote, or if it costs the origin no handshake. */
+  /** Whether a probe waits for its origin. None does if its failure could change a vote, or if it costs the origin no handshake. */
   #isPaced({ target, reached, isRunning }: Entry): boolean {
     return reached !== 'nothing' && !isRunning && this.#options.isLost(target.id) && !this.#connections.hasIdle(target)
   }
@@ -216,7 +219,7 @@ export class ProbeRunner {
     this.#admit(load)
   }
 
-  /** Ask `refuse` first. */
+  /** Runs a probe. Ask `refuse` first. */
   async start(entry: Entry, isExtra: boolean): Promise<void> {
     const { target } = entry
     entry.abort ??= new ProbeAbort()
@@ -348,7 +351,7 @@ export class ProbeRunner {
 
 /** Kept connections leave a quarter of the descriptors to running probes, and at least so many. */
 const RUNNING_MIN = 1000
-/** As many as decide on an early verdict, most of the time. */
+/** The probes on new connections after a failed quick sample: as many as decide on an early verdict, most of the time. */
 const CONFIRMING_PROBES = 15
 /** Extra probes leave the rest of the room to those of the schedule. */
 const EXTRA_SHARE = 3 / 4

@@ -39,7 +39,7 @@ export class QuickSamples {
     this.#options = options
   }
 
-  /** Call it with each regular sample, before that is added to the score. */
+  /** Begins to sample a target that comes into doubt. Call it with each regular sample, before that is added to the score. */
   see(entry: Entry, sample: Sample): void {
     const isClean = this.#options.scores.get(entry.target.id) === undefined
     if ((isClean && sample === 'passed') || !this.#maySample(entry)) return
@@ -161,14 +161,14 @@ interface Doubted {
   /** The samples that the suspicion of another place still asks for. */
   asked: number
   turns: number
-  /** The other places know of its pattern. */
+  /** Whether the other places know of its pattern. */
   isPatternKnown?: boolean
   comparedUntil?: number
   /** Ends the timer of the next sample. */
   cancel: Cancel
 }
 
-/** An origin that serves one request at a time must not get them faster than it can answer. */
+/** The time between two quick samples. An origin that serves one request at a time must not get them faster than it can answer. */
 function paceMs({ target, sampler }: Entry, share = 1): number {
   return Math.max(share * target.check.fastIntervalMs!, sampler.fastestMs)
 }
@@ -177,20 +177,23 @@ function samplesQuickly({ whenUnreliable, fastIntervalMs, quickSamples }: Check)
   return whenUnreliable === 'avoid' && fastIntervalMs !== undefined && quickSamples !== 'off'
 }
 
-/** After a failure, its follow-ups have found a success by then. */
+/** The wait before the first quick sample. After a failure, its follow-ups have found a success by then. */
 const FIRST_MS = 300
-/** More would take a burst of a few seconds for a steady share. */
+/** The quick samples that are taken at that first pace. More would take a burst of a few seconds for a steady share. */
 const FIRST_SAMPLES = 3
 const LATE_MS = 100
-/** As many as clear one failure. */
+/** The samples that a suspicion of another place asks for: as many as clear one failure. */
 const ASKED = 12
-/** A server repeats its request in each beat, and one beat may be lost. */
+/** For how long a request to compare a target holds. A server repeats its request in each beat, and one beat may be lost. */
 const COMPARED_MS = 5000
-/** In TLS handshakes or programs started. Forty handshakes a second take about a fifth of a core. */
+/**
+ * The budget of a prober for quick samples, in TLS handshakes or started programs a second. Forty handshakes a second take about a fifth of
+ * a core.
+ */
 const PROBER_PER_SECOND = 40
 const PROBER_BURST = 400
 /** The cost of any other probe. */
 const CHEAP = 1 / 5
-/** Each report makes every other process read a store. */
+/** The most doubts that are reported at once. Each report makes every other process read a store. */
 const REPORTS_BURST = 16
 const REPORTS_PER_SECOND = 2

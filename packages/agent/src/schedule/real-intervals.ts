@@ -35,12 +35,12 @@ export class RealIntervals {
     }
   }
 
-  /** A probe was skipped for lack of a file descriptor. */
+  /** Notes that a probe was skipped for lack of a file descriptor. */
   noteNoDescriptor(): void {
     this.#lacks = 'descriptors'
   }
 
-  /** Of the last whole window. Undefined if all checks were on time. Call it every few seconds. */
+  /** The check that was furthest behind in the last whole window; undefined if all were on time. Call it every few seconds. */
   behindAt(now: number): Behind | undefined {
     if (now - this.#since < WINDOW_MS) return this.#behind
     const factorOf = ({ realIntervalMs, intervalMs }: Behind): number => realIntervalMs / intervalMs

@@ -8,7 +8,7 @@ import type { Check, ProbeResult, Sample } from '@windrose/health'
 export class Sampler {
   #isPassing = false
   #sampledAt = Number.NEGATIVE_INFINITY
-  /** The last sample on a kept connection got a response, so no firewall drops the connections while they are idle. */
+  /** Whether the last sample on a kept connection got a response, so no firewall drops the connections while they are idle. */
   #survivesIdle = false
   #fastestConnectMs = Number.POSITIVE_INFINITY
   #fastestMs: number | undefined
@@ -25,7 +25,7 @@ export class Sampler {
     return this.#fastestMs ?? 0
   }
 
-  /** Call it with the result of any probe but a quick sample. */
+  /** Notes the result of any probe but a quick sample. */
   see({ outcome, durationMs }: ProbeResult): void {
     if (outcome !== 'inconclusive') this.#isPassing = outcome === 'success'
     if (outcome !== 'success') return
@@ -72,7 +72,7 @@ interface Course {
   /** What became of the kept connection that the probe used. */
   readonly kept: 'none' | 'open' | 'lost'
   readonly isOvertaken: boolean
-  /** It is a counted probe and no sample, so it does not delay the next sample. */
+  /** Whether it is a counted probe and no sample, so it does not delay the next sample. */
   readonly isOnlyCounted?: boolean
   /** For how long this process ran until the probe had a new connection. */
   readonly connectMs: number | undefined
@@ -80,5 +80,5 @@ interface Course {
 
 /** TCP repeats a lost SYN after a second (RFC 6298 section 2.1). The rest allows for short delays of this process. */
 const RETRANSMISSION_MS = 750
-/** With the failure of a regular sample, these stay below a verdict. */
+/** The failed quick samples of one run that count. With the failure of a regular sample, they stay below a verdict. */
 const RUN_MAX = 2

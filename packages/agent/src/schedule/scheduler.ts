@@ -111,7 +111,7 @@ export class Scheduler {
     this.#runner.forgetUnused()
   }
 
-  /** Takes effect for each target after its next probe. */
+  /** Sets this place's turn. It takes effect for each target after its next probe. */
   takeTurn(turn: Turn): void {
     this.#turns.turn = turn
   }
@@ -355,6 +355,7 @@ export interface SchedulerOptions
   readonly random: () => number
 }
 
+/** The counts of probes, in all and by check. */
 export interface SchedulerStats extends ProbeCounts {
   readonly targets: number
   /** By name of the check. Removed checks are kept, so that counters never decrease. */
@@ -370,10 +371,10 @@ const FIRST_SPREAD_MAX_MS = 1000
 const RETRY_MS = 50
 const RETRY_MAX_MS = 1000
 
-/** A server repeats its request in each beat, and one beat may be lost. */
+/** For how long a request of a manual failover holds. A server repeats its request in each beat, and one beat may be lost. */
 const AWAITED_MS = 5000
 
-/** As a share of the interval. */
+/** By how much the drift of clocks may delay a slot, as a share of the interval. */
 const DRIFT = 0.05
 
 const MANY_TARGETS = 200

@@ -2,9 +2,8 @@ import type { Timing } from '@windrose/system'
 import type { Owner } from './owner-counts.ts'
 
 /**
- *   urgent   its result may change a verdict
- *   cheap    a routine probe
- *   costly   a routine probe with a TLS handshake
+ * The priority of a waiting probe. `urgent`: its result may change a verdict. `cheap`: a routine probe. `costly`: a routine probe with a
+ * TLS handshake.
  */
 export type Lane = 'urgent' | 'cheap' | 'costly'
 
@@ -23,7 +22,7 @@ export class StartQueue {
   readonly #clock: Timing
   readonly #isCongested: (owner: Owner) => boolean
   readonly #hasRoom: () => boolean
-  /** In the order of their turns. */
+  /** The waiting probes by owner, in the order of their turns. */
   readonly #lines = new Map<Owner, Line>()
   #starts = 0
   #isYielding = false
@@ -50,7 +49,7 @@ export class StartQueue {
     return lanes !== undefined && ORDER.some((lane) => lanes[lane].size > 0)
   }
 
-  /** Usually calls `start` at once. */
+  /** Queues a probe. Usually `start` is called at once. */
   add(start: () => void, lane: Lane, owner?: Owner): void {
     this.#lines
       .getOrInsertComputed(owner, () => ({
@@ -65,7 +64,7 @@ export class StartQueue {
     for (const { lanes } of this.#lines.values()) for (const lane of ORDER) lanes[lane].delete(start)
   }
 
-  /** Call it when the congestion may be over, or when there may be room. */
+  /** Starts waiting probes. Call it when the congestion may be over, or when there may be room. */
   admit(): void {
     while (!this.#isYielding) {
       const start = this.#take()

@@ -7,6 +7,7 @@ export interface Turn {
   readonly of: number
 }
 
+/** The turn of the only place that probes. */
 export const ALONE: Turn = { index: 0, of: 1 }
 
 /**
@@ -74,7 +75,7 @@ function ownPhaseOf(target: ProbeTarget): number {
 
 const PHASES = new WeakMap<ProbeTarget, number>()
 
-/** More targets are spaced evenly enough by chance. */
+/** The most targets of a site that get evenly spaced turns. More are spaced well enough by chance. */
 const RANKED_MAX = 16
 
 function siteOf({ site, id }: ProbeTarget): string {

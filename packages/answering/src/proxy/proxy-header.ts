@@ -33,8 +33,8 @@ export function readProxyHeader(octets: DataView, length: number, exchange: Exch
 }
 
 /**
- * Returns false unless the client used TCP or UDP over IP. The specification also allows to take the proxy for such a client, but
- * that would give a stranger the proxy's rights.
+ * Takes the client's address from a header. Returns false unless the client used TCP or UDP over IP. The specification also allows to take
+ * the proxy for such a client, but that would give a stranger the proxy's rights.
  */
 function takeClient(octets: DataView, size: number, exchange: Exchange): boolean {
   const family = octets.getUint8(13) >> 4
@@ -50,13 +50,13 @@ function takeClient(octets: DataView, size: number, exchange: Exchange): boolean
   return true
 }
 
-/** A proxy with one socket for both families names IPv4 clients in ::ffff:0:0/96 (RFC 4291 2.5.5.2). */
+/** Whether an address is IPv4-mapped. A proxy with one socket for both families names IPv4 clients in ::ffff:0:0/96 (RFC 4291 2.5.5.2). */
 function isMapped(octets: DataView, start: number): boolean {
   return octets.getInt32(start) === 0 && octets.getInt32(start + 4) === 0 && octets.getInt32(start + 8) === 0xffff
 }
 
 const SIGNATURE = Uint8Array.of(0x0d, 0x0a, 0x0d, 0x0a, 0x00, 0x0d, 0x0a, 0x51, 0x55, 0x49, 0x54, 0x0a)
-/** The signature, version and command, family and protocol, and the length of the rest. */
+/** The octets of the fixed part: the signature, version and command, family and protocol, and the length of the rest. */
 const FIXED_OCTETS = 16
 /** The commands, with the version in the upper four bits. */
 const LOCAL = 0x20
@@ -65,6 +65,6 @@ const INET = 1
 const INET6 = 2
 const STREAM = 1
 const DGRAM = 2
-/** Two addresses and two ports. The client's address is first. */
+/** The octets of two IPv4 addresses and two ports. The client's address is first. */
 const INET_OCTETS = 12
 const INET6_OCTETS = 36

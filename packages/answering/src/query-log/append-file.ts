@@ -29,7 +29,7 @@ export class AppendFile {
     this.#fd = -1
   }
 
-  /** A pipe whose reader is slow takes parts. It has failed when it takes nothing for PIPE_MS. */
+  /** Writes all the octets. A pipe whose reader is slow takes parts. It has failed when it takes nothing for PIPE_MS. */
   #write(octets: Buffer): void {
     let end = performance.now() + PIPE_MS
     for (let written = 0; written < octets.length;) {
@@ -51,11 +51,14 @@ export class AppendFile {
   }
 }
 
-/** A pipe that nobody reads gives an error. Otherwise it would block the thread, which could then not be ended. */
+/**
+ * The flags for opening the file. A pipe that nobody reads gives an error. Otherwise it would block the thread, which could then not be
+ * ended.
+ */
 const FLAGS: number = constants.O_WRONLY | constants.O_APPEND | constants.O_CREAT | constants.O_NONBLOCK
 
 const PIPE_MS = 500
 const NEVER: Int32Array = new Int32Array(new SharedArrayBuffer(4))
 
-/** The log shows which names clients ask for, so not everybody may read it. */
+/** The mode of a new file. The log shows which names clients ask for, so not everybody may read it. */
 const MODE = 0o640

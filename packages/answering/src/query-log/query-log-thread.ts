@@ -39,7 +39,7 @@ function write(file: AppendFile): void {
   }
 }
 
-/** Takes at most what a ring holds. */
+/** Takes the queries of a ring as lines. Takes at most what a ring holds. */
 function takeLines(ring: QueryRing): string[] {
   const lines: string[] = []
   for (let taken = 0; taken < SLOTS; taken++) {

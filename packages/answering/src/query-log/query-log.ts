@@ -28,7 +28,7 @@ export class QueryLog {
   #file: string | null = null
   #writer: Worker | undefined
 
-  /** `onFailure` is called when the log cannot be written. */
+  /** Makes the log of these threads. `onFailure` is called when the log cannot be written. */
   constructor(threads: readonly LoggedThread[], onFailure: (message: string) => void) {
     this.#threads = threads
     this.#onFailure = onFailure

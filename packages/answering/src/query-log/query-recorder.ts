@@ -17,7 +17,7 @@ export class QueryRecorder {
     this.#ring = ring
   }
 
-  /** Like `respond`. */
+  /** Answers a query as `respond` does, and logs it if it is its turn. */
   answer(exchange: Exchange): number {
     const oneIn = this.#cells[WorkerCell.logOneIn]!
     // A longer gap is left over from an earlier configuration: ignore it.

@@ -15,7 +15,7 @@ export interface LoggedQuery {
   readonly epoch: number
   /** Names without spaces: the revision, then the service and the site that the answer leads to, if any. */
   readonly names: readonly string[]
-  /** At most RESPONSE_ROOM octets. */
+  /** The response, at most RESPONSE_ROOM octets of it. */
   readonly response: Uint8Array
 }
 
@@ -94,7 +94,7 @@ export class QueryRing {
 const Cell = { written: 0, read: 1, lost: 2 } as const
 const CELLS_OCTETS = 64
 
-/** A power of two. The reader polls ten times per second: enough for 10,000 queries per second and thread. */
+/** The number of slots, a power of two. The reader polls ten times per second: enough for 10,000 queries per second and thread. */
 export const SLOTS = 1024
 /** Room for a response of the usual UDP size. */
 const SLOT_OCTETS = 1536
@@ -115,6 +115,7 @@ const Field = {
   response: 256,
 } as const
 const NAMES_ROOM: number = Field.response - Field.names
+/** The most octets of a response that a slot holds. */
 export const RESPONSE_ROOM: number = SLOT_OCTETS - Field.response
 
 /** Size of one ring. The system allocates the memory only when it is used. */

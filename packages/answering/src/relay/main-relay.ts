@@ -34,7 +34,10 @@ export class MainRelay {
     else if (response !== undefined && !this.#isClosed) this.#send(way, response)
   }
 
-  /** See `Answering.takeNotified`. Only this makes room for more, so the caller's pace bounds the cost of a flood. */
+  /**
+   * Takes the zones that were notified: see `Answering.takeNotified`. Only this makes room for more, so the caller's pace bounds the cost
+   * of a flood.
+   */
   takeNotified(): ReadonlySet<string> | 'all' {
     const notified = this.#notified
     this.#notified = []
@@ -43,7 +46,7 @@ export class MainRelay {
     return zones.length < notified.length ? 'all' : new Set(zones)
   }
 
-  /** Call it before the sockets are closed: their descriptors may be used again. */
+  /** Stops sending responses. Call it before the sockets are closed: their descriptors may be used again. */
   close(): void {
     this.#isClosed = true
   }

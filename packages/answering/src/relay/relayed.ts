@@ -21,6 +21,7 @@ export interface DatagramRoute {
   readonly control: Uint8Array
 }
 
+/** Sends a response by a route, from the main thread. */
 export type SendDatagram = (route: DatagramRoute, response: Uint8Array) => void
 
 /** The main thread's response to the update with this `way`; undefined if there is none. */

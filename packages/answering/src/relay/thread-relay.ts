@@ -25,7 +25,7 @@ export class ThreadRelay implements Relay {
     return this.#backlog(WorkerCell.updatesRelayed, WorkerCell.updatesDone) < RELAYED_MAX
   }
 
-  /** The last message that fits names no zone, so it also stands for all that are dropped after it. */
+  /** Passes a NOTIFY on. The last message that fits names no zone, so it also stands for all that are dropped after it. */
   notify(zone: Name): void {
     const room = RELAYED_MAX - this.#backlog(WorkerCell.notifiesRelayed, WorkerCell.notifiesDone)
     if (room > 0) this.#post({ kind: 'notify', ...(room > 1 && { zone: nameKey(zone) }) }, WorkerCell.notifiesRelayed)
@@ -42,7 +42,10 @@ export class ThreadRelay implements Relay {
     this.#post({ kind: 'update', update, way }, WorkerCell.updatesRelayed)
   }
 
-  /** For a thread with an event loop, which sends the responses itself. */
+  /**
+   * Listens for the main thread's responses, in a thread with an event loop, which sends them itself. Returns the function that passes an
+   * UPDATE on.
+   */
   listen(): RelayUpdate {
     this.#port.on('message', ({ way, response }: RelayedResponse) => {
       this.#waiting.get(way)?.(response)

@@ -71,10 +71,10 @@ export function connectUnix(libc: Libc, path: string, timeoutMs: number): number
 
 const UNIX_OCTETS = 110
 const NOWHERE: Uint8Array = new Uint8Array(0)
-/** struct msghdr: name, namelen, iov, iovlen, control, controllen, flags. */
+/** The size of struct msghdr: name, namelen, iov, iovlen, control, controllen, flags. */
 const HEADER_OCTETS = 56
 const HEADER_CONTROLLEN = 40
-/** struct cmsghdr. */
+/** The size of struct cmsghdr. */
 const CMSG_HEAD = 16
 
 /** A struct msghdr and everything that it points to, in memory that does not move. */

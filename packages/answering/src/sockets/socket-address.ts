@@ -1,7 +1,7 @@
 import { formatAddress } from '@windrose/ip'
 import { AF_INET, AF_INET6 } from './linux.ts'
 
-/** struct sockaddr_in6, the larger of the two. */
+/** The size of struct sockaddr_in6, which is larger than that for IPv4. */
 export const SOCKADDR_OCTETS = 28
 const SOCKADDR_IN_OCTETS = 16
 

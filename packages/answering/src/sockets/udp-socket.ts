@@ -8,7 +8,7 @@ import { composeSockaddr, SOCKADDR_OCTETS } from './socket-address.ts'
 export interface UdpSocket {
   readonly fd: number
   readonly family: 4 | 6
-  /** Bound to all addresses: replies must leave from the address that was asked (IP_PKTINFO). */
+  /** Whether it is bound to all addresses. Replies must then leave from the address that was asked (IP_PKTINFO). */
   readonly wildcard: boolean
   /** Present if the socket is for the PROXY protocol: the senders that it accepts. */
   readonly proxies?: PrefixList
@@ -110,7 +110,7 @@ export function kernelDrops(libc: Libc, socket: UdpSocket): number {
   return total
 }
 
-/** The kernel counts the drops of a socket in 32 bits. */
+/** The total drops of each socket, because the kernel counts them in only 32 bits. */
 const dropTotals = new WeakMap<UdpSocket, number>()
 
 /** How long a thread waits for a packet before it looks for a new snapshot or the order to stop. */
@@ -134,7 +134,7 @@ export function setOption(libc: Libc, fd: number, option: { level: number; name:
   }
 }
 
-/** For options that the server can do without, and that older kernels or sandboxes may lack. */
+/** Sets an option that the server can do without, and that older kernels or sandboxes may lack. */
 export function trySet(set: () => void): void {
   try {
     set()

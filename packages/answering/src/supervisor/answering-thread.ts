@@ -16,11 +16,11 @@ import { LOAD_LAYOUT } from './thread-load.ts'
 
 /** Events for the supervisor of a thread. */
 export interface ThreadEvents {
-  /** The thread has ended without an order to. `message` is its last error. */
+  /** Called when the thread has ended without an order to. `message` is its last error. */
   readonly died: (message: string) => void
-  /** The thread reports something for the log. */
+  /** Called when the thread reports something for the log. */
   readonly log: (event: ThreadEvent) => void
-  /** The thread passes on a NOTIFY or an UPDATE. */
+  /** Called when the thread passes on a NOTIFY or an UPDATE. */
   readonly relayed: (message: Relayed, from: RelayingThread) => void
 }
 
@@ -108,7 +108,10 @@ export class AnsweringThread {
     this.#port?.postMessage({ early } satisfies SnapshotMessage)
   }
 
-  /** `changes` are relative to the snapshot published before, or to the one that the thread was started with. */
+  /**
+   * Sends a snapshot to the thread. `changes` are relative to the snapshot published before, or to the one that the thread was started
+   * with.
+   */
   publish(snapshot: Snapshot, changes: SnapshotChanges): void {
     const version = this.cells[WorkerCell.snapshotVersion]! + 1
     const message: SnapshotMessage = { version, changes, ...this.#follow(snapshot, version) }

@@ -18,7 +18,7 @@ export class SnapshotCollector {
     this.#threads = threads
   }
 
-  /** Call it when `after` has been sent to the threads. */
+  /** Notes that a snapshot was replaced. Call it when `after` has been sent to the threads. */
   noteReplaced(before: Snapshot, after: Snapshot): void {
     this.#octets += replacedOctets(before, after)
     if (!this.#isCollecting) void this.#collect()
@@ -41,7 +41,10 @@ export class SnapshotCollector {
   }
 }
 
-/** An upper bound: a buffer that comes back unchanged from the compile thread is a new object, and counts as replaced. */
+/**
+ * The size of the buffers that only the old snapshot has. It is an upper bound: a buffer that comes back unchanged from the compile thread
+ * is a new object, and counts as replaced.
+ */
 export function replacedOctets(before: Snapshot, after: Snapshot): number {
   const kept = largeBuffers(after)
   return [...largeBuffers(before)].reduce((sum, buffer) => (kept.has(buffer) ? sum : sum + buffer.byteLength), 0)
@@ -61,7 +64,13 @@ function largeBuffers({ zones, bodies, copies = [], maps, health, signing }: Sna
 const pause = (ms: number): Promise<void> => setTimeout(ms, undefined, { ref: false })
 
 const OCTETS_MIN = 16 << 20
-/** By then the threads have filled their caches again, and the statistics have read the samples of the old snapshot. */
+/**
+ * How long to wait before a collection. By then the threads have filled their caches again, and the statistics have read the samples of the
+ * old snapshot.
+ */
 const SETTLE_MS = 1200
-/** An idle thread sees an order within 100 ms, and V8's helpers free the buffers a little after a collection. */
+/**
+ * The pause between two steps of a collection. An idle thread sees an order within 100 ms, and V8's helpers free the buffers a little after
+ * a collection.
+ */
 const STEP_MS = 250

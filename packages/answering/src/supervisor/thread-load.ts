@@ -24,12 +24,13 @@ interface MovedAnswers {
   readonly answers: number
 }
 
+/** The answers since the start, by pool and by pair of sites. */
 export interface CountedLoad {
   readonly pools: readonly PoolAnswers[]
   readonly moved: readonly MovedAnswers[]
 }
 
-/** `sums` are the cells of all threads together. */
+/** Gives the load cells their names. `sums` are the cells of all threads together. */
 export function nameLoad({ services, shares }: CountedSnapshot, sums: Float64Array): CountedLoad {
   let cell = 0
   const pools = services.flatMap(({ name: service, pools: all }) =>
@@ -44,7 +45,7 @@ export function nameLoad({ services, shares }: CountedSnapshot, sums: Float64Arr
   return { pools, moved: moved.filter(({ answers }) => answers > 0) }
 }
 
-/** By `poolName`, then by `moveName`. */
+/** The name of each load cell: first those of the pools, then those of the moves. */
 function nameCells({ services, shares }: CountedSnapshot): readonly string[] {
   const sites = shares.keeps.length
   const pairs = countPools(services)
@@ -66,7 +67,7 @@ function siteNamesOf(services: Snapshot['services']): ReadonlyMap<number, string
   return new Map(placed.map(({ site, siteName }) => [site, siteName]))
 }
 
-/** Cannot be the name of a pool, because a site's name has no space. */
+/** The name of the cell for a pair of sites. It cannot be the name of a pool, because a site's name has no space. */
 function moveName(from: string, to: string): string {
   return `${from} ${to}`
 }

@@ -67,7 +67,7 @@ export class ThreadSupervisor {
     return thread
   }
 
-  /** Call it when all threads answer. */
+  /** Starts to watch the threads. Call it when all of them answer. */
   watch(): void {
     this.#stopWatching = watchHeartbeats(this.#threads)
     this.#inliningTimer = setInterval(lowerInliningLimitsIfIdle, INLINING_PERIOD_MS, this.#threads).unref()
@@ -81,7 +81,10 @@ export class ThreadSupervisor {
   }
 }
 
-/** A thread that fails restarts at once, then with growing delays, so that a permanent fault does not cause a busy loop. */
+/**
+ * The longest delay before a restart. A thread that fails restarts at once, then with growing delays, so that a permanent fault does not
+ * cause a busy loop.
+ */
 const RESTART_DELAY_MAX_MS = 5000
 /** After this time, a thread that fails restarts without delay again. */
 const RESTART_FORGIVEN_MS = 60_000
@@ -123,6 +126,6 @@ export function watchHeartbeats(threads: readonly AnsweringThread[]): () => void
   return () => clearInterval(timer)
 }
 
-/** Heartbeats change every 100 ms, even if there are no queries. */
+/** How often the heartbeats are checked. They change every 100 ms, even if there are no queries. */
 const POLL_MS = 150
 const POLLS = 10

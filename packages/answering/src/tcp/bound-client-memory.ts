@@ -23,5 +23,5 @@ export function descriptorOf(socket: Server | Socket): number | undefined {
   return fd < 0 ? undefined : fd
 }
 
-/** Twice the maximum size of a response. */
+/** The send buffer of a connection: twice the maximum size of a response. */
 const SEND_BUFFER_OCTETS = 131_072

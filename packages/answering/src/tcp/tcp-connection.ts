@@ -10,11 +10,11 @@ export type BeginTransfer = (exchange: Exchange) => Iterator<Uint8Array, undefin
 
 /** Events of a connection. */
 export interface ConnectionEvents {
-  /** Data has arrived, and none of it is answered yet. */
+  /** Called when data has arrived, and none of it is answered yet. */
   readonly onReceived: () => void
-  /** A complete query has arrived. */
+  /** Called when a complete query has arrived. */
   readonly active: (connection: TcpConnection) => void
-  /** There are more queries than one turn answers: call `takeTurn` again after the other connections. */
+  /** Called when there are more queries than one turn answers: call `takeTurn` again after the other connections. */
   readonly waiting: (connection: TcpConnection) => void
   readonly closed: (connection: TcpConnection) => void
 }
@@ -41,9 +41,9 @@ export class TcpConnection {
   #rest: Uint8Array = NOTHING
   /** The remaining messages of a zone transfer. */
   #transfer: Iterator<Uint8Array, undefined> | undefined
-  /** The client sends no more data, but still gets its answers. */
+  /** Whether the client has stopped sending. It still gets its answers. */
   #isHalfClosed = false
-  /** The main thread has an UPDATE of this client. Later messages wait for its response. */
+  /** Whether the main thread has an UPDATE of this client. Later messages wait for its response. */
   #isRelaying = false
 
   constructor(
@@ -222,12 +222,12 @@ function lengthAt(octets: Uint8Array): number {
 
 const NOTHING: Uint8Array = new Uint8Array(0)
 const LENGTH_OCTETS = 2
-/** The size of a header. */
+/** The shortest query: the size of a header. */
 const QUERY_OCTETS_MIN = 12
 /** A turn ends after this many queries, or this many octets of responses: well under a millisecond. */
 const TURN_QUERIES = 16
 const TURN_OCTETS = 16_384
 /** Maximum unread data that the kernel may keep after a connection is closed. */
 const UNREAD_OCTETS_MAX = 16_384
-/** Queries are answered one at a time, so all connections of a thread share one response buffer. */
+/** The response buffer of all connections of a thread. Queries are answered one at a time, so one is enough. */
 const SHARED_OUT: Uint8Array = new Uint8Array(65535)

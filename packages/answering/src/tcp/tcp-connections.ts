@@ -17,7 +17,7 @@ export class TcpConnections {
   readonly #relay: RelayUpdate | undefined
   readonly #limits: TcpLimits
   readonly #takeUpdates: () => void
-  /** Ordered by time of the last complete query, because a Set keeps insertion order. */
+  /** The open connections, ordered by the time of their last complete query, because a Set keeps insertion order. */
   readonly #open = new Set<TcpConnection>()
   readonly #networks = new ClientNetworks<TcpConnection>()
   /** Connections with more queries to answer, in the order of their turns. */
@@ -48,7 +48,7 @@ export class TcpConnections {
     return this.#open.size
   }
 
-  /** With a `gate`, the connection counts for the proxy's network until its header names the client. */
+  /** Adds a connection. With a `gate`, it counts for the proxy's network until its header names the client. */
   add(socket: Socket, gate?: ProxyGate): void {
     const connection = new TcpConnection(
       socket,
@@ -73,7 +73,7 @@ export class TcpConnections {
     this.#forget(next)
   }
 
-  /** Connected clients may still send queries. Closes each connection when it is idle, and all after two seconds. */
+  /** Closes each connection when it is idle, and all after two seconds. Until then, connected clients may still send queries. */
   close(): void {
     clearInterval(this.#timer)
     const end = performance.now() + LAST_MS

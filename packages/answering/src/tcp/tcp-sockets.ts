@@ -39,7 +39,7 @@ export class TcpSockets {
     return this.#listen.flatMap(({ fd }) => fd ?? [])
   }
 
-  /** Must be called before the thread stops accepting: otherwise clients would connect and get no answer. */
+  /** Closes the sockets. Call it before the thread stops accepting: otherwise clients would connect and get no answer. */
   close(): void {
     for (const fd of this.fds) this.#libc?.close(fd)
     this.#listen = []

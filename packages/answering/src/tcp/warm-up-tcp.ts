@@ -28,5 +28,5 @@ export async function warmUpTcp(
 }
 
 const CONNECTIONS = 20
-/** The A records of the root, after the length. The answer is REFUSED. */
+/** A query for the A records of the root, after its length. The answer is REFUSED. */
 const QUERY = Uint8Array.of(0, 17, 0, 0, 0, 0, 0, 1, 0, 0, 0, 0, 0, 0, 0, 0, 1, 0, 1)

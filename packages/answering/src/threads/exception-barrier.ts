@@ -21,7 +21,7 @@ export class ExceptionBarrier {
     this.#log = log
   }
 
-  /** `answer`, with SERVFAIL in place of an exception. */
+  /** Wraps `answer`, so that it gives SERVFAIL in place of an exception. */
   around(answer: Answer): Answer {
     return (exchange) => {
       try {
@@ -32,7 +32,7 @@ export class ExceptionBarrier {
     }
   }
 
-  /** `begin`, with SERVFAIL in place of an exception. That message ends a transfer at any point (RFC 5936 2.2). */
+  /** Wraps `begin`, so that it gives SERVFAIL in place of an exception. That message ends a transfer at any point (RFC 5936 2.2). */
   aroundTransfer(begin: BeginTransfer): BeginTransfer {
     return (exchange) => {
       try {

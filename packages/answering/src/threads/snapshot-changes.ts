@@ -5,7 +5,7 @@ import type { Snapshot } from '@windrose/nameserver'
  */
 export interface SnapshotChanges {
   readonly parts: Partial<Omit<Snapshot, 'services'>>
-  /** They replace those with the same index. */
+  /** The services that replace those with the same index. */
   readonly services: Snapshot['services']
   /** The new number of services. */
   readonly count: number
@@ -16,7 +16,7 @@ export interface SnapshotChanges {
 type Service = Snapshot['services'][number]
 type Endpoints = Service['pools'][number]['endpoints']
 
-/** `endpoints` replace those of a pool from `start` up to `end`. */
+/** A change of one pool: `endpoints` replace its endpoints from `start` up to `end`. */
 interface PoolSplice {
   readonly service: number
   readonly pool: number
@@ -25,6 +25,7 @@ interface PoolSplice {
   readonly endpoints: Endpoints
 }
 
+/** Finds the parts and services that the second snapshot has replaced. */
 export function changesBetween(before: Snapshot, after: Snapshot): SnapshotChanges {
   const { services, ...others } = after
   // A removed part is a change, too: for example the keys of a zone that is no longer signed.
@@ -71,6 +72,7 @@ function spliceBetween(before: Endpoints, after: Endpoints): Omit<PoolSplice, 's
   return { start, end: before.length - tail, endpoints: after.slice(start, after.length - tail) }
 }
 
+/** Applies changes to a snapshot, and returns the new one. */
 export function withChanges(
   before: Snapshot,
   { parts, services: changed, count, splices = [] }: SnapshotChanges,

@@ -12,7 +12,7 @@ export interface ListenAddress {
   readonly proxies?: PrefixList
 }
 
-/** With the descriptor of the socket if it is already open. */
+/** A listen address, with the descriptor of its socket if that is already open. */
 export interface ListenSocket extends ListenAddress {
   readonly fd?: number
 }
@@ -20,7 +20,7 @@ export interface ListenSocket extends ListenAddress {
 /** Start data of every answering thread. */
 export interface ThreadData {
   readonly name: string
-  /** SnapshotIntake replaces it, or the first one would stay in memory. */
+  /** The first snapshot. SnapshotIntake replaces this field, or that snapshot would stay in memory. */
   snapshot: Snapshot
   /** WORKER_CELLS words, shared with the main thread. */
   readonly cells: Int32Array
@@ -44,14 +44,16 @@ export interface ListeningThreadData extends ThreadData {
   readonly listen: readonly ListenSocket[]
 }
 
+/** Start data of the TCP thread. */
 export interface TcpThreadData extends ListeningThreadData {
-  /** Another process still answers, so there is time to warm up. */
+  /** Whether to warm up. There is time for it while another process still answers. */
   readonly warmUp: boolean
   readonly tcp: TcpLimits
 }
 
+/** The limits on TCP connections. */
 export interface TcpLimits {
-  /** If there are more, the connection that has been idle longest is closed. */
+  /** The most open connections. If there are more, the one that has been idle longest is closed. */
   readonly maxConnections: number
   /** A connection without a complete query for this long is closed. Clients receive this time (RFC 7828). */
   readonly idleTimeoutMs: number
@@ -67,7 +69,7 @@ export type SnapshotMessage =
   | { readonly early: Snapshot['services'] }
   | {
       readonly version: number
-      /** Relative to the snapshot before. */
+      /** The changes from the snapshot before. */
       readonly changes: SnapshotChanges
       readonly load: Float64Array
       readonly questions: Float64Array

@@ -34,4 +34,5 @@ export const WorkerCell = {
   batches: 16,
 } as const
 
+/** The number of words in `WorkerCell`. */
 export const WORKER_CELLS = 17

@@ -15,7 +15,7 @@ export const QUESTION_LAYOUT: Layout<Asked> = {
   names: ({ services, zones }) => [...services.map(({ name }) => `service ${name}`), ...apexesOf(zones)],
 }
 
-/** `questions` and `counters` are the sums of all threads. */
+/** Gives the counts of queries their names. `questions` and `counters` are the sums of all threads. */
 export function nameQuestions(snapshot: Asked, questions: Float64Array, counters: Float64Array): CountedQuestions {
   const { services, zones } = snapshot
   const apexes = apexesOf(zones)
@@ -38,7 +38,7 @@ function sumBy(cells: Float64Array, name: (cell: number) => string): Map<string,
   return sums
 }
 
-/** Types without a name are all `other`. */
+/** The label of a type. Types without a name are all `other`. */
 function nameType(rtype: number): string {
   const name = formatRtype(rtype)
   return name.startsWith('TYPE') ? 'other' : name

@@ -21,7 +21,7 @@ export class QuerySampler {
     this.#state = Int32Array.of(seed)
   }
 
-  /** Call it before a query is answered. Returns its weight, or 0 if it is not drawn. */
+  /** Decides whether to draw the next query. Call it before the query is answered. Returns its weight, or 0 if it is not drawn. */
   begin(): number {
     const state = (Math.imul(this.#state[0]!, 1664525) + 1013904223) | 0
     this.#state[0] = state
@@ -31,14 +31,14 @@ export class QuerySampler {
     return mask + 1
   }
 
-  /** Call it after a query that was drawn. `length` is that of the response. */
+  /** Records a query that was drawn, after its answer. `length` is that of the response. */
   end(exchange: Exchange, length: number, weight: number): void {
     const tookNs = Math.min(TOOK_NS_MAX, (performance.now() - this.#startedAt[0]!) * 1e6) | 0
     if (length <= SILENCE || exchange.query.questionLength === 0) return
     this.#ring.put(exchange, weight, tookNs, this.#cells[WorkerCell.takenVersion]!)
   }
 
-  /** `answer`, with some of its queries drawn. */
+  /** Wraps `answer`, so that some of its queries are drawn. */
   around(answer: Answer): Answer {
     return (exchange) => {
       const weight = this.begin()
@@ -49,5 +49,5 @@ export class QuerySampler {
   }
 }
 
-/** A second, which V8 still holds as a small integer. */
+/** The longest time that is recorded: a second, which V8 still holds as a small integer. */
 const TOOK_NS_MAX = 1e9

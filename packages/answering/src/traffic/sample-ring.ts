@@ -7,7 +7,7 @@ export interface RingSample {
   /** Number of queries that it stands for. */
   readonly weight: number
   readonly tookMs: number
-  /** In wire format, as the client spelt it. */
+  /** The name in wire format, as the client spelt it. */
   readonly qname: Name
   readonly qtype: number
   readonly resolver: Address
@@ -15,7 +15,7 @@ export interface RingSample {
   readonly subnet: Address | undefined
   /** The version of the snapshot that `service` and `clientClass` are numbers of. */
   readonly version: number
-  /** -1 if no service answered. */
+  /** The index of the service; -1 if none answered. */
   readonly service: number
   readonly clientClass: number
 }
@@ -36,7 +36,7 @@ export class SampleRing {
     this.#view = new DataView(memory, CELLS_OCTETS)
   }
 
-  /** One query in `mask + 1`, a power of two, is to be drawn. */
+  /** The sampling rate: one query in `mask + 1`, a power of two, is to be drawn. */
   get mask(): number {
     return this.#cells[Cell.mask]!
   }
@@ -99,13 +99,13 @@ export class SampleRing {
   }
 }
 
-/** `written` and `read` only grow. */
+/** Positions in the head of the ring. `written` and `read` only grow. */
 const Cell = { written: 0, read: 1, mask: 2 } as const
 const CELLS_OCTETS = 64
 
 /** Samples between two polls of the reader, under steady traffic. Each costs the main thread more than an answer costs. */
 export const SAMPLES_WANTED = 64
-/** A power of two. */
+/** The number of slots, a power of two. */
 const SLOTS = 512
 /** From this many waiting samples on, the rate is halved again and again: the ring lasts for millions of queries. */
 const BURST = 128
@@ -128,4 +128,5 @@ const Field = {
 } as const
 const SLOT_OCTETS = 320
 
+/** The size of one sample ring. */
 export const SAMPLE_RING_OCTETS: number = CELLS_OCTETS + SLOTS * SLOT_OCTETS

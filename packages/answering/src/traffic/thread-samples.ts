@@ -39,5 +39,5 @@ export class ThreadSamples {
   }
 }
 
-/** Old client maps must not stay in memory if nobody takes the samples. */
+/** The most snapshots that are remembered. Old client maps must not stay in memory if nobody takes the samples. */
 const VERSIONS_MAX = 16

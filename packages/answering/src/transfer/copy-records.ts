@@ -19,7 +19,10 @@ export function* copyRecords(
     const keys = keysFor(signer, records[0]!.rtype)
     return [...records, ...keys.map((key) => signatureOf(records, { key, sign, signer: apex, now }))]
   }
-  /** At a zone cut the parent zone is authoritative only for DS and NSEC, and below it for nothing (RFC 4035 section 2.2). */
+  /**
+   * Whether the zone is authoritative for an RRset. At a zone cut the parent zone is authoritative only for DS and NSEC, and below it for
+   * nothing (RFC 4035 section 2.2).
+   */
   const isAuthoritative = (rrset: number): boolean => {
     const node = rrsetNode(image, rrset)
     const cut = nodeCut(image, node)

@@ -19,6 +19,7 @@ import { FrameReader, frameMessage } from '@windrose/dns-client'
 import type { TsigKey } from '@windrose/nameserver'
 import { TsigSession } from './tsig.ts'
 
+/** Which zone to transfer from a primary, and how. */
 export interface ZoneRequest {
   readonly apex: Name
   readonly key: TsigKey | undefined
@@ -28,12 +29,13 @@ export interface ZoneRequest {
   readonly refused?: number | undefined
   /** The own address to connect from; by default the system chooses. */
   readonly from?: string | undefined
-  /** Milliseconds since 1970. */
+  /** The clock, in milliseconds since 1970. */
   readonly now: () => number
   /** Ends the transfer as failed. */
   readonly signal?: AbortSignal | undefined
 }
 
+/** The result of asking a primary: the copy is current, a new one has arrived, or the transfer has failed. */
 export type ReceivedZone =
   | ({ readonly kind: 'current' } & SoaTimes)
   /** `text` is a master file. */

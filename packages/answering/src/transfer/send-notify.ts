@@ -4,12 +4,13 @@ import { exchangeUdp, type NoResponse, type ServerAddress } from '@windrose/dns-
 import type { TsigKey } from '@windrose/nameserver'
 import { TsigSession } from './tsig.ts'
 
+/** The zone that a NOTIFY announces, and how to send it. */
 export interface Notification {
   readonly apex: Name
   readonly key: TsigKey | undefined
   /** The source address, because secondaries accept NOTIFY only from known addresses. If undefined, the system chooses. */
   readonly from: string | undefined
-  /** Milliseconds since 1970. */
+  /** The clock, in milliseconds since 1970. */
   readonly now: () => number
 }
 
@@ -44,5 +45,5 @@ export function sendNotify(
   )
 }
 
-/** Six attempts within a minute. */
+/** The wait after each attempt: six attempts within a minute. */
 const WAITS_MS = [1000, 2000, 4000, 8000, 16_000, 32_000]

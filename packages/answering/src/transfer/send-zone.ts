@@ -30,15 +30,15 @@ export interface TransferOptions {
   readonly copies: readonly ZoneCopy[]
   /** All keys of the server: a query may be signed even if the zone does not require it. */
   readonly keys: readonly TsigKey[]
-  /** It has the records of the keys of DNS UPDATE. Without it, only copies are transferred. */
+  /** The snapshot, which has the records of the keys of DNS UPDATE. Without it, only copies are transferred. */
   readonly snapshot?: Snapshot
   readonly sign: Sign
-  /** Milliseconds since 1970. */
+  /** The clock, in milliseconds since 1970. */
   readonly now: () => number
   readonly onTransfer: (event: TransferEvent) => void
 }
 
-/** A whole zone was sent, or was refused to a client that may be a secondary with a wrong configuration. */
+/** An event for the log: a whole zone was sent, or was refused to a client that may be a secondary with a wrong configuration. */
 export interface TransferEvent {
   readonly kind: 'zone_sent' | 'zone_refused'
   readonly message: string
@@ -124,7 +124,10 @@ function refusalOf({ allow, key }: ZoneCopy, { source, family }: ClientAddress, 
   return opened.error === 0 ? undefined : formatTsigError(opened.error)
 }
 
-/** Looks only at the question and allocates nothing, because this is called for every query over TCP. */
+/**
+ * Whether a query asks for a zone transfer. It looks only at the question and allocates nothing, because it is called for every query over
+ * TCP.
+ */
 export function asksForZone(query: Uint8Array): boolean {
   let at = HEADER_OCTETS
   while (at < query.length && query[at] !== 0) at += query[at]! + 1
@@ -137,7 +140,7 @@ function soaOf(image: ZoneCopy['image']): Rr {
   return rrsetRecords(image, zoneSoa(image))[0]!
 }
 
-/** A transfer starts and ends with the SOA record (RFC 5936 section 2.2). */
+/** The records of a transfer, which starts and ends with the SOA record (RFC 5936 section 2.2). */
 function* wholeZone(copy: ZoneCopy, sign: Sign, now: number): Generator<readonly Rr[], undefined> {
   yield* copyRecords(copy, sign, now)
   yield [soaOf(copy.image)]
@@ -178,7 +181,9 @@ function* composeTransfer(
   return undefined
 }
 
-/** Compression pointers cannot refer to names after 16 KiB (RFC 1035 section 4.1.4). */
+/** The size at which a message is ended. Compression pointers cannot refer to names after 16 KiB (RFC 1035 section 4.1.4). */
 const MESSAGE_OCTETS = 16_000
-/** Limits the work per message to about a millisecond, because other clients are answered between two messages. */
+/**
+ * The most signatures in one message. That limits its work to about a millisecond, because other clients are answered between two messages.
+ */
 const MESSAGE_SIGNATURES = 20

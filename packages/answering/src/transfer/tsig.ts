@@ -87,7 +87,9 @@ export class TsigSession {
     return withTsig(message, this.#key.name, algorithmName(this.#key), timers, mac, error)
   }
 
-  /** The first signature of each side covers all fields of its TSIG record, later ones only the time. */
+  /**
+   * Computes the signature of a message. The first signature of each side covers all fields of its TSIG record, later ones only the time.
+   */
   #digest(message: Uint8Array, timers: Buffer, error: Buffer): Uint8Array {
     const key = this.#key
     const before = this.#signatures === 0 ? [] : [u16(this.#lastMac.length), this.#lastMac, ...this.#unsigned]
@@ -129,7 +131,7 @@ export function openQuery(query: Uint8Array, keys: readonly TsigKey[], now: () =
   return { tsig, error: named.length === 0 ? BADKEY : BADSIG }
 }
 
-/** See CheckTsig. */
+/** Checks the TSIG record of a query for the name server, which has no cryptography of its own. */
 export const checkTsig: CheckTsig = (query, keys, now) => {
   const opened = openQuery(query, keys, () => now * 1000)
   if (opened === undefined || opened.error === Rcode.FORMERR) return undefined
@@ -148,6 +150,7 @@ export const checkTsig: CheckTsig = (query, keys, now) => {
   }
 }
 
+/** A parsed TSIG record, with its position in the message. */
 export interface Tsig {
   readonly start: number
   readonly name: Name
@@ -235,9 +238,9 @@ const CLASS_AND_TTL: Buffer = Buffer.of(0, Rclass.ANY, 0, 0, 0, 0)
 const NO_ERROR: Buffer = printError(0)
 /** Octets of type, class, TTL and length, the fixed rdata fields, the longest signature (SHA-512), and a time. */
 const TSIG_REST = 10 + 16 + 64 + 6
-/** RFC 8945 5.2.2.1. */
+/** The shortest signature that is accepted (RFC 8945 5.2.2.1). */
 const MAC_OCTETS_MIN = 10
-/** RFC 8945 3. */
+/** The error codes of TSIG (RFC 8945 3). */
 const BADSIG = 16
 const BADKEY = 17
 const BADTIME = 18
@@ -250,6 +253,7 @@ const ERRORS: ReadonlyMap<number, string> = new Map([
   [Rcode.FORMERR, 'FORMERR, the signature has an invalid length'],
 ])
 
+/** Explains a TSIG error code. */
 export function formatTsigError(error: number): string {
   return ERRORS.get(error) ?? `error ${error}`
 }

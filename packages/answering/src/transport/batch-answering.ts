@@ -36,7 +36,7 @@ export interface BatchAnswering {
    * query that arrives after it was published.
    */
   readonly takeUpdates: () => void
-  /** Returns false to end the loop. */
+  /** Whether the loop should go on. */
   readonly goesOn: () => boolean
 }
 

@@ -8,7 +8,7 @@ import type { ListenAddress } from '../threads/thread-data.ts'
 
 /** A way to move UDP packets between the kernel and `respond`. Each has a folder here. */
 export interface Transport {
-  /** Present if its sockets are descriptors of the process, which outlive a thread and can be passed to another process. */
+  /** The C library, if the sockets are descriptors of the process, which outlive a thread and can be passed to another process. */
   readonly libc: Libc | undefined
   describe(): TransportStatus
   /** Adds the threads that it needs. */
@@ -23,11 +23,12 @@ export interface TransportStatus {
   readonly countsDrops: boolean
 }
 
+/** What a transport needs to start its threads. */
 export interface UdpOptions {
   /** Number of threads on sockets, if the transport can have several. */
   readonly udpThreads: number
   readonly held: HeldSockets
-  /** Another process still answers, so AF_XDP threads can warm up with its queries. */
+  /** Whether AF_XDP threads warm up. They can while another process still answers, with its queries. */
   readonly warmUp: boolean
   readonly onEvent: (event: AnsweringEvent) => void
 }
@@ -42,6 +43,6 @@ export interface UdpThreads {
   kernelDrops(thread: AnsweringThread): number
   /** Sends a response from the main thread, for threads that wait in the kernel and would not hear of it. */
   readonly send?: SendDatagram
-  /** Call it when the threads have ended. */
+  /** Closes the sockets. Call it when the threads have ended. */
   close(): void
 }

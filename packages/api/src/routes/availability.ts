@@ -10,6 +10,7 @@ const figures = () =>
     lostSeconds: z.number().describe('the failed share times its duration: 25 % for 60 s is 15'),
   })
 
+/** The availability of a service in some time, with the seconds behind it. */
 export type AvailabilityFiguresBody = BodyOf<typeof AvailabilityFiguresBody>
 export const AvailabilityFiguresBody = named('AvailabilityFiguresBody', () =>
   figures()

@@ -4,6 +4,7 @@ import { type BodyOf, named, type Routes } from '../route.ts'
 import { line, textFor, time } from './fields.ts'
 import { ReachedServers } from './overrides.ts'
 
+/** The TXT record of one ACME challenge. */
 export type ChallengeBody = BodyOf<typeof ChallengeBody>
 export const ChallengeBody = named('ChallengeBody', () =>
   z.object({

@@ -1,6 +1,7 @@
 import * as z from 'zod'
 import { type BodyOf, named } from '../route.ts'
 
+/** An error or a warning in a configuration, with its position. */
 export type ProblemBody = BodyOf<typeof ProblemBody>
 export const ProblemBody = named('ProblemBody', () =>
   z
@@ -16,6 +17,7 @@ export const ProblemBody = named('ProblemBody', () =>
     .describe('A problem in a file. Lines and columns count from 1.'),
 )
 
+/** The body of every response with an error status. */
 export type ErrorBody = BodyOf<typeof ErrorBody>
 export const ErrorBody = named('ErrorBody', () =>
   z

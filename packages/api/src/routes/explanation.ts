@@ -5,6 +5,7 @@ import * as z from 'zod'
 import { type BodyOf, named, type Routes, type Sent } from '../route.ts'
 import { type InvalidText, moment, share, textFor, time, wholeNumber } from './fields.ts'
 
+/** A number of networks for each address family. */
 export type UnitsBody = BodyOf<typeof UnitsBody>
 export const UnitsBody = named('UnitsBody', () => z.object({ ipv4: z.number(), ipv6: z.number() }))
 
@@ -16,6 +17,7 @@ const question = () =>
     resolver: z.string(),
   })
 
+/** Where a geo database places an address. */
 export type PlaceBody = BodyOf<typeof PlaceBody>
 export const PlaceBody = named('PlaceBody', () =>
   z.object({
@@ -37,6 +39,7 @@ export const PlaceBody = named('PlaceBody', () =>
   }),
 )
 
+/** One part of an explained area, with the answer that its clients get. */
 export type ExplainedAreaBody = BodyOf<typeof ExplainedAreaBody>
 export const ExplainedAreaBody = named('ExplainedAreaBody', () =>
   z.object({
@@ -46,6 +49,7 @@ export const ExplainedAreaBody = named('ExplainedAreaBody', () =>
   }),
 )
 
+/** How the addresses of an answer are picked from a pool. */
 export type PickBody = BodyOf<typeof PickBody>
 export const PickBody = named('PickBody', () =>
   z.object({
@@ -57,6 +61,7 @@ export const PickBody = named('PickBody', () =>
   }),
 )
 
+/** The result of steering for one class of clients. */
 export type DecisionBody = BodyOf<typeof DecisionBody>
 export const DecisionBody = named('DecisionBody', () =>
   z.object({
@@ -92,6 +97,7 @@ export const DecisionBody = named('DecisionBody', () =>
   }),
 )
 
+/** A decision, with the steps that led to it. */
 export type ExplainedDecisionBody = BodyOf<typeof ExplainedDecisionBody>
 export const ExplainedDecisionBody = named('ExplainedDecisionBody', () =>
   z.object({
@@ -140,6 +146,7 @@ export const ExplainedDecisionBody = named('ExplainedDecisionBody', () =>
   }),
 )
 
+/** How one steered name is answered. */
 export type ExplainedNameBody = BodyOf<typeof ExplainedNameBody>
 export const ExplainedNameBody = named('ExplainedNameBody', () =>
   ExplainedDecisionBody()
@@ -155,6 +162,7 @@ export const ExplainedNameBody = named('ExplainedNameBody', () =>
     }),
 )
 
+/** Why one client gets its answer. */
 export type ExplanationBody = BodyOf<typeof ExplanationBody>
 export const ExplanationBody = named('ExplanationBody', () =>
   z.object({
@@ -179,6 +187,7 @@ export const ExplanationBody = named('ExplanationBody', () =>
   }),
 )
 
+/** Which answers the clients of an area get. */
 export type AreaExplanationBody = BodyOf<typeof AreaExplanationBody>
 export const AreaExplanationBody = named('AreaExplanationBody', () =>
   z.object({
@@ -209,6 +218,7 @@ function clientsOf(text: string) {
   return read.kind === 'clients' ? read.of : wrong
 }
 
+/** The request for an explanation. */
 export type ExplainRequest = Sent<typeof ExplainRequest>
 export const ExplainRequest = z
   .strictObject({

@@ -4,9 +4,10 @@ import * as z from 'zod'
 
 /* The fields that several families of routes share: first those of responses, then those of requests. */
 
-/** ISO 8601 in UTC. */
+/** A time, in ISO 8601 and UTC. */
 export const time = z.string().meta({ format: 'date-time' })
 
+/** A number of things. */
 export const count = z.number()
 
 /** A fraction of clients or queries. */
@@ -41,16 +42,19 @@ export const line = z
   .max(500)
   .transform((text) => printableText(text, 500))
 
+/** A field for a whole number from `min` to `max`. */
 export function wholeNumber(min: number, max: number) {
   return z.coerce.number<string | number>().int().min(min).max(max)
 }
 
+/** The field that names the target of an override. */
 export const target = z
   .string()
   .max(1000)
   .refine((text) => !/[\p{Cc}\p{Bidi_Control}]/u.test(text))
   .describe('a site, a service, service/site or service/site/endpoint; * stands for any characters')
 
+/** A field for a time, which is read as epoch milliseconds. */
 export const moment = textFor<number>((text) => {
   const read = readTime(text, { zone: 'required' })
   // The refusal of a request begins with the field and its value already.
@@ -59,8 +63,10 @@ export const moment = textFor<number>((text) => {
   .optional()
   .describe('a time such as 2026-03-01T12:00:00Z or 2026-03-01T13:00[Europe/Berlin]')
 
+/** The field that limits the length of a list. */
 export const limit = wholeNumber(1, 1000).default(100).describe('a number from 1 to 1000')
 
+/** The field that names who makes a change. */
 export const author = line
   .default('')
   .describe('a name of at most 500 characters; used only with the token of state_dir')

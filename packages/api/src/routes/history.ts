@@ -49,6 +49,7 @@ const problem = () =>
     message: z.string(),
   })
 
+/** One entry of the audit: an override or a change of the configuration. */
 export type ActionBody = BodyOf<typeof ActionBody>
 export const ActionBody = named('ActionBody', () =>
   z
@@ -56,6 +57,7 @@ export const ActionBody = named('ActionBody', () =>
     .describe('An override or a problem that began or ended, or a configuration that was loaded or rejected.'),
 )
 
+/** A change of the endpoints that a source lists. */
 export type SourceChangeBody = BodyOf<typeof SourceChangeBody>
 export const SourceChangeBody = named('SourceChangeBody', () =>
   z
@@ -74,6 +76,7 @@ export const SourceChangeBody = named('SourceChangeBody', () =>
     .describe('A change of the endpoints that a source has in a pool.'),
 )
 
+/** An ACME challenge that was set, as the audit shows it. */
 export type ChallengeEventBody = BodyOf<typeof ChallengeEventBody>
 export const ChallengeEventBody = named('ChallengeEventBody', () =>
   z
@@ -113,9 +116,11 @@ export const LoadHistoryBody = named('LoadHistoryBody', () =>
   }),
 )
 
+/** The verdict of an endpoint. */
 export type VerdictBody = BodyOf<typeof VerdictBody>
 export const VerdictBody = named('VerdictBody', () => z.enum(['unknown', 'up', 'down', 'flapping']))
 
+/** A change of an endpoint's verdict. */
 export type TransitionBody = BodyOf<typeof TransitionBody>
 export const TransitionBody = named('TransitionBody', () =>
   z

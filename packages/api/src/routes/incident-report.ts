@@ -2,9 +2,11 @@ import * as z from 'zod'
 import { type BodyOf, named } from '../route.ts'
 import { count, share, time, Weight } from './fields.ts'
 
+/** The sites that the clients of a failed site have got, with their shares. */
 export const moved = () =>
   z.array(z.object({ to: z.string().nullable().describe('null for clients that get no address'), share }))
 
+/** The same shares as `moved`, weighted by use. */
 export const weighted = () =>
   z.object({
     by: Weight,
@@ -12,6 +14,7 @@ export const weighted = () =>
     moved: moved(),
   })
 
+/** Where the clients of a failed pool went in one period. */
 export type DestinationsBody = BodyOf<typeof DestinationsBody>
 export const DestinationsBody = named('DestinationsBody', () =>
   weighted()
@@ -27,8 +30,10 @@ export const DestinationsBody = named('DestinationsBody', () =>
     .describe('Where the clients of a failed site made new connections in one period, an estimate.'),
 )
 
+/** Why an incident has ended for a service that nobody has seen recover. */
 export const endedAs = () => z.enum(['removed', 'emptied', 'forced'])
 
+/** A time that is known within bounds. */
 export type BoundsBody = BodyOf<typeof BoundsBody>
 export const BoundsBody = named('BoundsBody', () =>
   z

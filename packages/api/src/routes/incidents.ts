@@ -7,6 +7,7 @@ import { DestinationsBody, endedAs, IncidentReportBody, moved, weighted } from '
 const periods = () =>
   z.array(z.object({ from: time, to: time.nullable().describe('null while no end is known') })).exactOptional()
 
+/** An outage of a site. */
 export type IncidentBody = BodyOf<typeof IncidentBody>
 export const IncidentBody = named('IncidentBody', () =>
   z

@@ -5,6 +5,7 @@ import { line, moment, target, textFor, time } from './fields.ts'
 
 const ACTIONS = ['drain', 'down', 'up'] as const
 
+/** A drain, or a state that an operator forces. */
 export type OverrideBody = BodyOf<typeof OverrideBody>
 export const OverrideBody = named('OverrideBody', () =>
   z.object({
@@ -31,6 +32,7 @@ export const OverrideBody = named('OverrideBody', () =>
   }),
 )
 
+/** The servers that have a change, and those that lack it. */
 export const ReachedServers = named('ReachedServers', () =>
   z
     .object({ have: z.array(z.string()), missing: z.array(z.string()) })
@@ -39,6 +41,7 @@ export const ReachedServers = named('ReachedServers', () =>
     ),
 )
 
+/** The servers that lack a change, and are known to answer no queries. */
 export const lostServers = () =>
   z
     .array(z.string())
@@ -72,6 +75,7 @@ export const spread = () => ({
   outsideServers: outsideServers(),
 })
 
+/** What an override has done, and which servers have it. */
 export type EffectBody = BodyOf<typeof EffectBody>
 export const EffectBody = named('EffectBody', () =>
   z.object({
@@ -85,6 +89,7 @@ export const EffectBody = named('EffectBody', () =>
   }),
 )
 
+/** Clients that a drain sends elsewhere than to a healthy site in service. */
 export type DetourBody = BodyOf<typeof DetourBody>
 export const DetourBody = named('DetourBody', () =>
   z.object({

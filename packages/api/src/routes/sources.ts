@@ -43,6 +43,7 @@ export const ListingBody = named('ListingBody', () =>
     .describe('What a request has changed in the lists of a source.'),
 )
 
+/** The endpoints that one source lists for one pool. */
 export type SourceListBody = BodyOf<typeof SourceListBody>
 export const SourceListBody = named('SourceListBody', () =>
   z

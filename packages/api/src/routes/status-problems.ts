@@ -2,6 +2,7 @@ import * as z from 'zod'
 import { type BodyOf, named } from '../route.ts'
 import { count, share, time } from './fields.ts'
 
+/** The services, team, sites, zones or machine that a problem is about. */
 export type About = BodyOf<typeof About>
 const About = named('About', () =>
   z
@@ -17,6 +18,7 @@ const About = named('About', () =>
     ),
 )
 
+/** A problem as the status shows it. */
 export const problem = () =>
   z
     .object({
@@ -37,6 +39,7 @@ export const problem = () =>
     })
     .describe('An ongoing problem.')
 
+/** A note as the status shows it. */
 export const note = () =>
   z.object({
     kind: z.string().describe('such as receivers_differ'),
@@ -46,6 +49,7 @@ export const note = () =>
     message: z.string(),
   })
 
+/** A site that is lost as a whole, with the problems that follow from that. */
 export type CauseBody = BodyOf<typeof CauseBody>
 export const CauseBody = named('CauseBody', () =>
   problem()

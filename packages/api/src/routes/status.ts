@@ -57,6 +57,7 @@ const witness = () =>
     disagreesOnMore: count.describe('number of further disagreements'),
   })
 
+/** A server of the fleet, as the status shows it. */
 export type KnownServerBody = BodyOf<typeof KnownServerBody>
 export const KnownServerBody = named('KnownServerBody', () =>
   witness().extend({
@@ -87,6 +88,7 @@ export const KnownServerBody = named('KnownServerBody', () =>
   }),
 )
 
+/** An agent of the fleet, as the status shows it. */
 export type KnownAgentBody = BodyOf<typeof KnownAgentBody>
 export const KnownAgentBody = named('KnownAgentBody', () =>
   witness().extend({
@@ -133,6 +135,7 @@ export const ReloadBody = named('ReloadBody', () =>
 const thread = () =>
   z.object({ name: z.string(), queries: count, restarts: count, kernelDrops: count, sendFailures: count })
 
+/** A geo database, as the status shows it. */
 export const DatabaseBody = named('DatabaseBody', () =>
   z.object({
     file: z.string(),
@@ -176,6 +179,7 @@ const endpointCounts = () =>
     })
     .describe('endpoints by health; a drained endpoint also counts under its health')
 
+/** A site, as the status shows it. */
 export type SiteBody = BodyOf<typeof SiteBody>
 export const SiteBody = named('SiteBody', () =>
   z.object({
@@ -203,6 +207,7 @@ const service = () =>
     endpoints: endpointCounts(),
   })
 
+/** An endpoint, as the status shows it. */
 export type EndpointBody = BodyOf<typeof EndpointBody>
 export const EndpointBody = named('EndpointBody', () =>
   z.object({

@@ -4,6 +4,7 @@ import { ConfigBody } from './changes/config.ts'
 import { APPLY_FIELDS, BegunBody, ROLLBACK_FIELDS, since, teamName } from './changes/rollouts.ts'
 import { PlanBody } from './what-if/plan.ts'
 
+/** A team, with its grant and its services. */
 export type TeamBody = BodyOf<typeof TeamBody>
 export const TeamBody = () =>
   z.object({

@@ -25,6 +25,7 @@ const key = () =>
     removedAt: time.nullable().describe('when a signing key leaves the zone; null if no date is set'),
   })
 
+/** A zone, with its serial, transfers and DNSSEC keys. */
 export type ZoneBody = BodyOf<typeof ZoneBody>
 export const ZoneBody = named('ZoneBody', () =>
   z.object({

@@ -57,6 +57,9 @@ function problemOf({ kind, name, publicMessage: message }: Orphan, team: string 
 }
 
 const POLL_MS = 1000
-/** After an abort the revision is served for another moment, and a list may arrive just before the revision with its pool. */
+/**
+ * The wait before an orphan is reported. After an abort the revision is served for another moment, and a list may arrive just before the
+ * revision with its pool.
+ */
 const SETTLING_MS = 5000
 const LISTED_MAX = 100

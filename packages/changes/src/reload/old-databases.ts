@@ -2,7 +2,10 @@ import { formatTime } from '@windrose/core'
 import { type FoundNote, THIS_SERVER } from '@windrose/fleet'
 import type { DatabaseSummary } from '@windrose/snapshot'
 
-/** Networks are sold and moved, so an old database sends some clients to a far site. A geofeed is true until its owner edits it. */
+/**
+ * One note for each geo database that is old. Networks are sold and moved, so an old database sends some clients to a far site. A geofeed
+ * is true until its owner edits it.
+ */
 export function noteOldDatabases(databases: readonly DatabaseSummary[], nowMs: number): readonly FoundNote[] {
   return databases.flatMap(({ file, type, builtAt }) => {
     if (type === 'geofeed' || nowMs - builtAt <= YEAR_MS) return []

@@ -14,6 +14,7 @@ interface ClientLoss {
   readonly rows: readonly number[]
 }
 
+/** The clients that a revision has left without a healthy address so far. */
 export interface TrialLosses {
   readonly losses: readonly ClientLoss[]
   readonly isWaiting: boolean

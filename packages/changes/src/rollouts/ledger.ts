@@ -17,7 +17,7 @@ export interface Rollout extends RolloutFacts {
   readonly content: string | null
   /** The team whose files it changes; left out for the platform's. */
   readonly team?: string | undefined
-  /** Only with teams: the hash of its owner's files alone. */
+  /** The hash of its owner's files alone, in a fleet with teams. */
   readonly ownContent?: string | undefined
   /** Only with teams: its owner's rollout that was in force when it began. */
   readonly previous?: string | null | undefined
@@ -25,7 +25,7 @@ export interface Rollout extends RolloutFacts {
   readonly heads?: Readonly<Record<string, string>> | undefined
   /** Without a content: servers read their own files again, instead of serving them as they last did. */
   readonly rereads?: boolean | undefined
-  /** Its author accepts that clients lose their last healthy address. */
+  /** Whether its author accepts that clients lose their last healthy address. */
   readonly allowUnserved?: boolean | undefined
   readonly author: string
   readonly reason: string
@@ -38,7 +38,7 @@ export interface Rollout extends RolloutFacts {
   readonly at: number
 }
 
-/** Facts are added and never taken back, so servers can merge them in any order. */
+/** What has happened to a rollout. Facts are added and never taken back, so servers can merge them in any order. */
 interface RolloutFacts {
   /** The servers that serve it, and whose trial has found no fault. When the first server is among them, the rest follow. */
   readonly agreed: readonly string[]
@@ -62,6 +62,7 @@ interface RolloutEnding {
 /** The rollouts that a server knows, newest first. */
 export type RolloutLedger = readonly Rollout[]
 
+/** Where a rollout stands: at the `first` server, at the `rest`, or at one of three ends. */
 export type RolloutPhase = 'first' | 'rest' | 'done' | 'aborted' | 'lost'
 
 /** How many rollouts a ledger keeps: the newest of any phase, and the newest that are done. With teams it also has `keptForOwners`. */
@@ -111,7 +112,7 @@ function mergeFacts(a: Rollout, b: Rollout): Rollout {
   }
 }
 
-/** The highest generation, and within it the one that began first. */
+/** Sorts by the highest generation, and within it by the earliest start. */
 function byRank(a: Rollout, b: Rollout): number {
   return b.generation - a.generation || a.at - b.at || compare(a.id, b.id)
 }
@@ -120,7 +121,7 @@ function compare(a: string, b: string): number {
   return a < b ? -1 : Number(a > b)
 }
 
-/** The branch that more servers have agreed to, then the later one. */
+/** Sorts branches by the number of servers that have agreed, then the later one first. */
 function bySupport(a: Rollout, b: Rollout): number {
   return b.agreed.length - a.agreed.length || b.at - a.at || compare(a.id, b.id)
 }

@@ -14,7 +14,7 @@ export class NewAddresses {
     this.#fleet = fleet
   }
 
-  /** Call it when this server has switched to the revision of a rollout. */
+  /** Notes the endpoints that a rollout has added. Call it when this server has switched to its revision. */
   record(rollout: string, before: EndpointIndex): void {
     const known = new Set(before.endpoints.map(({ id }) => id))
     const addedBy = new Map<string, string>()

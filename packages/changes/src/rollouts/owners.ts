@@ -13,6 +13,7 @@ export interface OwnRollouts {
   readonly all: RolloutLedger
 }
 
+/** The rollouts of one owner. */
 export function ownRollouts(ledger: RolloutLedger, owner: Owner): OwnRollouts {
   const isOwn = ({ team }: Rollout): boolean => team === owner
   const id = headIdOf(headOf(ledger), owner)

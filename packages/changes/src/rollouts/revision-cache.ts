@@ -11,7 +11,7 @@ export interface PackedRevision {
   readonly gzipped: Buffer
 }
 
-/** Two of these fit into the part that carries them. */
+/** The size limit of a compressed revision. Two of these fit into the part that carries them. */
 export const PACKED_OCTETS_MAX: number = 4 * 1024 * 1024
 const UNPACKED_OCTETS_MAX = 64 * 1024 * 1024
 
@@ -23,7 +23,7 @@ function formatRevision({ files, filesFormat, teams }: RevisionFiles): string {
 
 const hashes = new WeakMap<RevisionFiles, string>()
 
-/** The same for the same files, in any order. */
+/** The hash of a revision. It is the same for the same files, in any order. */
 export function hashOf(revision: RevisionFiles): string {
   return hashes.getOrInsertComputed(revision, () =>
     hash('sha256', formatRevision({ ...revision, filesFormat: undefined }), 'hex'),
@@ -35,7 +35,7 @@ export async function compressRevision({ gzip }: Compression, revision: Revision
   return { hash: hashOf(revision), revision, gzipped: await gzip(formatRevision(revision)) }
 }
 
-/** Undefined unless the octets are a valid revision with this hash. */
+/** Decompresses a revision. Undefined unless the octets are a valid revision with this hash. */
 export async function unpackRevision(
   { gunzip }: Compression,
   hash: string,

@@ -61,7 +61,10 @@ export class RevisionTrial {
     this.#pools = allowUnserved || this.#isRollback ? undefined : new PoolTrial(fleet, wasUsable)
   }
 
-  /** Call it from time to time while the revision is served. The first server of the rollout `isAhead` of the others. */
+  /**
+   * Judges the revision by the results so far. Call it from time to time while the revision is served. The first server of the rollout
+   * `isAhead` of the others.
+   */
   poll(isAhead = false): RevisionFinding {
     const fleet = this.#fleet
     if (fleet.contact.phase === 'blind') {
@@ -141,7 +144,10 @@ export class RevisionTrial {
     return JSON.stringify(rule, (key, value) => (key === 'target' && ids.get(value)) || value) === before.rule
   }
 
-  /** An endpoint stays healthy for the trial if something else than the revision takes it away meanwhile. */
+  /**
+   * The result of an endpoint for the trial. An endpoint stays healthy for the trial if something else than the revision takes it away
+   * meanwhile.
+   */
   #resultOf(endpoint: IndexedEndpoint, state: TargetState, isSame: boolean): TrialResult {
     const wasUsable = this.#before.get(endpoint.id)?.wasUsable
     if (!wasUsable && this.#isForcedDown(endpoint)) return 'unusable'
@@ -150,7 +156,10 @@ export class RevisionTrial {
     return isSame ? 'unusable' : 'failing'
   }
 
-  /** No override stands in the way of a rollback. A drain never counts, because a drained endpoint is still a last resort. */
+  /**
+   * Whether an endpoint counts as forced down. No override stands in the way of a rollback. A drain never counts, because a drained
+   * endpoint is still a last resort.
+   */
   #isForcedDown({ index }: IndexedEndpoint): boolean {
     return !this.#isRollback && isForcedDown(healthOf(this.#fleet.endpointIndex.table.health, index))
   }
@@ -161,9 +170,9 @@ interface EndpointBefore {
   /** As JSON. */
   readonly rule: string
   readonly wasHealthy: boolean
-  /** This server had seen it up itself. */
+  /** Whether this server had seen it up itself. */
   readonly wasSeenHere: boolean
-  /** It was healthy, and not forced down. */
+  /** Whether it was healthy, and not forced down. */
   readonly wasUsable: boolean
 }
 
@@ -184,8 +193,9 @@ interface Fault {
 }
 
 /**
- * One lost packet must not abort a rollout, and the last probe gets its whole timeout. If the endpoints were healthy, they keep their
- * verdicts, so `down_after` can run too. New ones get no such patience, because clients are already sent to them.
+ * For how long a fault must last before it aborts a rollout. One lost packet must not abort a rollout, and the last probe gets its whole
+ * timeout. If the endpoints were healthy, they keep their verdicts, so `down_after` can run too. New ones get no such patience, because
+ * clients are already sent to them.
  */
 function confirmMs(
   { endpointIndex: { targets } }: Fleet,

@@ -22,7 +22,10 @@ import { Turns, type Waiter } from './turns.ts'
 export class RolloutDriver {
   readonly turns: Turns = new Turns()
   readonly #server: Server
-  /** Whoever can write to a store could then change every answer. Stores and keys change only with a restart. */
+  /**
+   * Whether the stores take entries without a signature. Whoever can write to a store could then change every answer. Stores and keys
+   * change only with a restart.
+   */
   readonly #isUnsigned: boolean
   readonly #peers: RolloutPeers
   readonly #cache: RevisionCache
@@ -49,7 +52,7 @@ export class RolloutDriver {
     this.#publish()
   }
 
-  /** Call it when this process answers queries and owns the state directory. */
+  /** Begins to take part in rollouts. Call it when this process answers queries and owns the state directory. */
   start(): void {
     // The process that this one replaces may have gone on.
     this.#load()
@@ -120,7 +123,7 @@ export class RolloutDriver {
     return 'revisions travel only signed: run "windrose keys fleet", set health.keys and health.signing_key, and restart'
   }
 
-  /** Until this is true, the ledger of this server may be days old. */
+  /** Whether the stores have been read. Until then, the ledger of this server may be days old. */
   get isInformed(): boolean {
     return this.#isRunning && this.#server.fleet.replication.replicator.hasReadStores
   }
@@ -242,7 +245,10 @@ export class RolloutDriver {
     this.#server.fleet.problems.set('revision_lost', isOn ? findLost(this.#ledger) : [])
   }
 
-  /** Not on receipt: facts need all that has arrived. Returns the servers that take part. */
+  /**
+   * Merges the ledgers of the others, and returns the servers that take part. That is not done on receipt, because facts need all that has
+   * arrived.
+   */
   #mergePeers(): readonly RolloutPeer[] {
     const peers = this.#peers.all.filter(({ takesPart }) => takesPart)
     for (const { reported } of peers) {
@@ -324,10 +330,13 @@ export class RolloutDriver {
 }
 
 const NO_ROLLOUTS: RolloutLedger = []
-/** No hash, so that the others take this server for behind: its present revision may be replaced by one that is aborted already. */
+/**
+ * What a server reports in place of a hash while it compiles. The others then take it for behind: its present revision may be replaced by
+ * one that is aborted already.
+ */
 const SWITCHING = 'switching'
 const STEP_MS = 100
-/** A revision may take some beats longer to arrive than its rollout. */
+/** The wait before a missing revision is reported. A revision may take some beats longer to arrive than its rollout. */
 const PROBLEM_MS = 10_000
 
 const RETRY_MS = 500

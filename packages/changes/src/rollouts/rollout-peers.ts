@@ -8,7 +8,7 @@ import type { Waiter } from './turns.ts'
 
 /** What a server publishes about rollouts. */
 export interface RolloutsPart {
-  /** It has taken revisions earlier, but no longer does. */
+  /** Whether it has taken revisions earlier, but no longer does. */
   readonly isOff?: boolean | undefined
   readonly ledger: RolloutLedger
   /** The hash of the revision that it serves; null for its own files. */

@@ -5,7 +5,7 @@ import type { Disk } from '@windrose/system'
 /** The revision that the next start serves. Without this file, that is the server's own. */
 export const REVISION_FILE = 'revision.json'
 
-/** Undefined if none is saved; `problem` is the reason why an existing file is not usable. */
+/** Reads the revision for the next start. Undefined if none is saved; `problem` is the reason why an existing file is not usable. */
 export function readSavedRevision(
   disk: Disk,
   stateDir: string,

@@ -61,12 +61,12 @@ export function findTotalLoss(before: readonly ClientGroup[], after: readonly Cl
   return before.some(({ isServed }) => isServed) && !after.some(({ isServed }) => isServed) ? after : []
 }
 
-/** Tells the groups of a service apart, whatever endpoints their pools have. */
+/** A key that tells the groups of a service apart, whatever endpoints their pools have. */
 export function keyOf({ dependants: { area, pools }, family }: ClientGroup): string {
   return `${family} ${area} ${pools.map(({ pool }) => pool.siteName)}`
 }
 
-/** Such as ` for country:DE over IPv6`. It leaves out what does not set the group apart from those that are served. */
+/** Formats a group, such as ` for country:DE over IPv6`. It leaves out what does not set the group apart from those that are served. */
 export function formatClients({ dependants, family }: ClientGroup, all: readonly ClientGroup[]): string {
   const served = all.filter(({ isServed }) => isServed)
   const area = dependants.area === undefined || served.length === 0 ? '' : ` for ${dependants.area}`

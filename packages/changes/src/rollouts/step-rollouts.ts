@@ -28,9 +28,9 @@ export interface RolloutView {
   readonly timeMs: number
 }
 
-/** A rollout ends within this time. */
+/** The time within which a rollout ends. */
 export const ROLLOUT_DEADLINE_MS = 300_000
-/** That of a team ends sooner, because all other owners wait for it. */
+/** The time within which a team's rollout ends. It is shorter, because all other owners wait for it. */
 export const TEAM_DEADLINE_MS = 60_000
 
 /** Adds the facts that follow from a server's view. Every server does the same, so none is needed to end a rollout. */

@@ -60,7 +60,10 @@ function namedStates(fleet: Fleet, isAhead: boolean): (position: number) => numb
 
 const LACKING = ['fails', 'abstains', 'open'] as const
 
-/** A server does not vote on a target that it has never seen up, so the vote of the first server alone would pass a new check. */
+/**
+ * The states with this server's own results. A server does not vote on a target that it has never seen up, so the vote of the first server
+ * alone would pass a new check.
+ */
 export function withOwnResults(fleet: Fleet, states: Uint8Array): Uint8Array {
   const { targets } = fleet.endpointIndex
   const counts = countsHere(fleet)

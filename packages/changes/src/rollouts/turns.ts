@@ -5,7 +5,7 @@ import type { Owner } from './owners.ts'
 export interface Waiter {
   /** Left out for the platform. */
   readonly team?: Owner
-  /** Its last request here came to no rollout. Otherwise a team could keep the first place by sending invalid files. */
+  /** Whether its last request here came to no rollout. Otherwise a team could keep the first place by sending invalid files. */
   readonly isLast?: boolean | undefined
 }
 
@@ -28,12 +28,12 @@ export class Turns {
   readonly #refusedAt = new Map<Owner, number>()
   #free: { readonly ledger: RolloutLedger; readonly since: number } | undefined
 
-  /** The same list until it changes. */
+  /** The owners that wait here. It is the same list until it changes. */
   get waiting(): readonly Waiter[] {
     return this.#waiting
   }
 
-  /** Undefined if too many requests of this owner wait already. */
+  /** Puts a request into the queue. Undefined if too many requests of this owner wait already. */
   join(team: Owner, now: number): Waiter | undefined {
     if (this.#waiting.filter((one) => one.team === team).length >= WAITING_MAX) return undefined
     for (const [owner, at] of this.#refusedAt) if (now - at > PENALTY_MS) this.#refusedAt.delete(owner)
@@ -75,8 +75,8 @@ function orderIn(ledger: RolloutLedger): (a: Waiter, b: Waiter) => number {
     classOf(a) - classOf(b) || ageOf(b) - ageOf(a) || (nameOf(a) < nameOf(b) ? -1 : Number(nameOf(a) > nameOf(b)))
 }
 
-/** Requests of one owner at one server. */
+/** The most requests of one owner that wait at one server. */
 export const WAITING_MAX = 8
 const PENALTY_MS = 30_000
-/** Longer than the compilation of a large configuration. */
+/** For how long an owner waits for those before it. That is longer than the compilation of a large configuration. */
 const PATIENCE_MS = 30_000

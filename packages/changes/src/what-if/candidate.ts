@@ -71,8 +71,8 @@ export async function admitCandidate(
 }
 
 /**
- * A revision, for any role: it reads only what the server's own file names. Errors quote what was sent. The own file is read from
- * the disk, as `apply` reads it: it may name a new key.
+ * Admits a revision as a candidate, for any role: it reads only what the server's own file names. Errors quote what was sent. The own file
+ * is read from the disk, as `apply` reads it: it may name a new key.
  */
 export function admitRevision(
   sent: unknown,
@@ -156,7 +156,7 @@ function quoting(mayQuote: (file: string) => boolean | Promise<boolean>): Candid
   }
 }
 
-/** With links followed. False if the file does not exist. */
+/** Whether a file is in a folder. With links followed. False if the file does not exist. */
 async function isWithin(disk: Disk, file: string, folder: string): Promise<boolean> {
   try {
     const real = await disk.realPath(folder)

@@ -4,7 +4,7 @@ import type { ControlClient } from '../client/control-client.ts'
 import type { ROLLBACK } from '../verbs/change.ts'
 import type { InputOf } from '../verbs/define-verb.ts'
 
-/** Undefined, with a warning, if there is no plan: the way back must not depend on one. */
+/** Asks for the plan of a rollback. Gives undefined, with a warning, if there is none: the way back must not depend on one. */
 export async function askRollbackPlan(
   client: ControlClient,
   { to, overrule }: Pick<InputOf<typeof ROLLBACK>, 'to' | 'overrule'>,

@@ -212,6 +212,7 @@ function formatOutcome(rollout: RolloutBody, fleet: RolloutsBody): string {
   return `aborted, and not all servers are back yet; ${rollout.aborted.by} reports: ${rollout.aborted.why}`
 }
 
+/** Whether a rollout has not ended yet. */
 export function isRunning({ phase }: RolloutBody): boolean {
   return phase === 'first' || phase === 'rest'
 }

@@ -24,6 +24,7 @@ import type { InputOf } from '../verbs/define-verb.ts'
 import type { CHECK } from '../verbs/start.ts'
 
 type Surroundings = Parameters<typeof checkDelegation>[1]
+/** The result of checking a zone's delegation. */
 export type Report = Awaited<ReturnType<typeof checkDelegation>>
 
 /**

@@ -1,7 +1,7 @@
 import { hash } from 'node:crypto'
 import { CommandFailure, ExitCode } from '@windrose/terminal'
 
-/** Something between a fleet and real traffic. `hint` is its remedy. */
+/** Something that stands between a fleet and real traffic. `hint` is its remedy. */
 export interface Finding {
   readonly level: 'error' | 'warn'
   readonly kind: string

@@ -35,7 +35,7 @@ export interface OutageTime {
   readonly turns?: TurnTime
 }
 
-/** Undefined if no service has a check. */
+/** Finds how long a dead site stays in the answers; undefined if no service has a check. */
 export function findOutageTime(configuration: Configuration): OutageTime | undefined {
   const { endpoints, joinRules, services, checks } = configuration
   const byName = new Map(checks.map((check) => [check.name, check]))
@@ -125,6 +125,7 @@ function findDeciding(rule: CheckRule, checks: ReadonlyMap<string, Check>): Chec
   return last && critical && checkTimeMs(critical)[1] < checkTimeMs(last)[1] ? critical : last
 }
 
+/** Says how long a dead site stays in the answers. */
 export function formatOutageTime(time: OutageTime | undefined, { endpoints, services, checks }: Configuration): string {
   if (time === undefined) return 'no service has a check, so a dead site stays in the answers until you drain it'
   const { service, check, minSeconds, maxSeconds, cachedSeconds } = time

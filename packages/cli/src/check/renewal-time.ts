@@ -17,7 +17,7 @@ export interface RenewalTime {
   readonly aloneSeconds?: number
 }
 
-/** Undefined if every probe opens a new connection. */
+/** Finds how long kept connections can hide a fault; undefined if every probe opens a new connection. */
 export function findRenewalTime(configuration: Configuration): RenewalTime | undefined {
   const isKept = ({ check }: ProbeTarget): boolean => check.keepConnectionMs !== undefined && !asksApplication(check)
   const probesPerSecond = listProbedTargets(configuration.probeTargets)
@@ -50,7 +50,7 @@ export function findRenewalTime(configuration: Configuration): RenewalTime | und
   }
 }
 
-/** Prints seconds, because rounded minutes could be less than the limit. */
+/** Says how long kept connections can hide a fault. It uses seconds, because rounded minutes could be less than the limit. */
 export function formatRenewalTime({ maxSeconds, aloneSeconds = maxSeconds }: RenewalTime): string {
   const alone = aloneSeconds < maxSeconds ? `, or ${aloneSeconds} s if it is alone in its pool` : ''
   return `with kept connections, an endpoint that fails only on new connections stays for up to ${maxSeconds} s${alone}`

@@ -11,7 +11,10 @@ export interface TurnTime {
   readonly maxSeconds: number
 }
 
-/** Undefined if no services take turns. With TLS, only a new connection can ask for another name, so a turn waits for its `renewal`. */
+/**
+ * Finds how long a dead application can wait for its turn; undefined if no services take turns. With TLS, only a new connection can ask for
+ * another name, so a turn waits for its `renewal`.
+ */
 export function findTurnTime({ probeTargets }: Configuration, renewal: RenewalTime | undefined): TurnTime | undefined {
   const fronts = Map.groupBy(probeTargets.filter(findFront), (target) => findFront(target)?.id)
   const times = fronts
@@ -28,6 +31,7 @@ export function findTurnTime({ probeTargets }: Configuration, renewal: RenewalTi
   return times.toSorted((a, b) => b.maxSeconds - a.maxSeconds)[0]
 }
 
+/** Says how long a dead application can wait for its turn. */
 export function formatTurnTime({ address, check, services, maxSeconds }: TurnTime): string {
   const sharing = `${formatNumber(services)} services take turns in check ${check} at ${address}`
   return `${sharing}, so one that fails alone stays for up to ${formatSpan(1000 * maxSeconds)}; a check with its own host does not wait`

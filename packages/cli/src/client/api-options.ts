@@ -13,6 +13,7 @@ export interface ApiOptions {
   readonly caFile?: string
 }
 
+/** The client of the control API that these options ask for. */
 export function clientOf({ api = localApi(), fallbacks = '', tokenFile, caFile }: ApiOptions): ControlClient {
   return new ControlClient({ api, fallbacks: readFallbacks(fallbacks), tokenFile, caFile })
 }

@@ -3,10 +3,10 @@ import type { ProblemBody } from '@windrose/api'
 import { isLoopback } from '@windrose/ip'
 import { CommandFailure, ExitCode } from '@windrose/terminal'
 
-/** The token is wrong, expired or revoked. */
+/** The failure for a token that is wrong, expired or revoked. */
 export class Unauthorized extends CommandFailure {}
 
-/** The request had no token, or one that the command has found by itself. */
+/** The failure for a request that had no token, or one that the command has found by itself. */
 export class TokenNeeded extends CommandFailure {
   /** The path of its own token, if the server names it. */
   readonly tokenFile: string | undefined
@@ -17,16 +17,17 @@ export class TokenNeeded extends CommandFailure {
   }
 }
 
+/** Tells the user how to give the command a token. */
 export const TOKEN_ADVICE =
   'name its file with --token-file or WINDROSE_TOKEN_FILE. An administrator makes one with "windrose keys token NAME --role read", or --role operate for changes'
 
-/** The token is known, and its role is not enough. */
+/** The failure for a known token whose role is not enough. */
 export class Forbidden extends CommandFailure {}
 
-/** The server does not know the route, or what the request names. */
+/** The failure for a route that the server does not know, or for something that the request names. */
 export class NotFound extends CommandFailure {}
 
-/** The connection broke or stayed silent, so the server may have carried the request out. */
+/** The failure for a connection that broke or stayed silent. The server may have carried the request out. */
 export class ResponseLost extends CommandFailure {
   /** The server and the cause, without advice. */
   readonly summary: string
@@ -39,13 +40,13 @@ export class ResponseLost extends CommandFailure {
   }
 }
 
-/** The server is starting or stopping, and has not taken the request. */
+/** The failure for a server that is starting or stopping, and has not taken the request. */
 export class NotReady extends CommandFailure {}
 
-/** The request has not left this machine. */
+/** The failure for a request that has not left this machine. */
 export class NotConnected extends CommandFailure {}
 
-/** A configuration has errors, which have been printed. */
+/** The failure for a configuration with errors, which have been printed. */
 export class FilesRefused extends CommandFailure {
   readonly problems: readonly ProblemBody[]
 
@@ -78,10 +79,12 @@ export function failureOf(
 /** Only the text distinguishes this 503 from those after which a change may go on. */
 const NOT_READY = 'this server is starting or stopping'
 
+/** The code of an error of the system, or else its message. */
 export function reasonOf({ code, message }: NodeJS.ErrnoException): string {
   return code ?? message
 }
 
+/** Says why a server cannot be reached, and what to do. */
 export function explainFailure(error: Error, { protocol, host, hostname }: URL): string {
   const reason = reasonOf(error)
   if (reason === 'ERR_TLS_CERT_ALTNAME_INVALID') {

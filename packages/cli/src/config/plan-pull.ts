@@ -33,7 +33,7 @@ export interface PullPlan {
   readonly pulled: Readonly<Record<string, string>>
 }
 
-/** Has the hash of each file as a pull wrote it. */
+/** The file with the hash of each file as a pull wrote it. */
 export const PULLED_LIST = '.windrose-pulled.json'
 
 /** Reads the folder and changes nothing. Throws a CommandFailure if a pull would touch anything but fleet settings in it. */
@@ -95,7 +95,7 @@ function plan(dir: string, revision: LaidOutRevision, from: Pick<ConfigBody, 'he
   return { main, writes, removals, saves, folders, pulled: Object.fromEntries(pulled) }
 }
 
-/** The same for the files of a team, whose main file is named after it. */
+/** Like `planPull`, for the files of a team, whose main file is named after it. */
 export function planTeamPull(dir: string, team: string, texts: TeamTexts): PullPlan {
   const main = `${team}.yaml`
   const { [TEAM_FILE]: text = '', ...others } = texts

@@ -36,6 +36,7 @@ export function readDownSites(stateDir: string): Set<string> {
   }
 }
 
+/** Writes the stopped sites of the demo. */
 export function writeDownSites(stateDir: string, sites: ReadonlySet<string>): void {
   mkdirSync(stateDir, { recursive: true, mode: 0o700 })
   replaceFileSync(join(stateDir, FILE), JSON.stringify([...sites]))

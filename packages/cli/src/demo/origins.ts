@@ -11,7 +11,7 @@ interface OriginPlan {
   readonly port: number
 }
 
-/** Each check of the demo is named after a site, and has the port of that site's origin. */
+/** The origins that a demo needs. Each of its checks is named after a site, and has the port of that site's origin. */
 export function planOrigins({ checks }: Configuration): OriginPlan[] {
   return checks.flatMap((check) => (check.type === 'http' ? { site: check.name, port: check.port } : []))
 }

@@ -19,6 +19,7 @@ interface CompareManner {
   readonly examples: number
 }
 
+/** One question to which two servers give different answers. */
 export interface AnswerDifference {
   readonly kind: DifferenceKind
   readonly name: string
@@ -37,6 +38,7 @@ export interface SideReport {
   readonly scopes: readonly number[]
 }
 
+/** The result of comparing the answers of two servers. */
 export interface DiffReport {
   readonly queries: number
   /** Number of questions without a difference, except ignored kinds. */

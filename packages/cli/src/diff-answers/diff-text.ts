@@ -10,7 +10,7 @@ const MEANINGS: Readonly<Record<DifferenceKind, string>> = {
   ttl: 'names with different TTL ranges',
 }
 
-/** Prints a report for people. */
+/** Formats a report for people. */
 export function diffText(report: DiffReport, ignored: ReadonlySet<DifferenceKind>): string {
   const { queries, equal, different, asked, byKind, examples } = report
   const lines = [`${queries} queries: ${equal} identical, ${different} different (${asked} packets)`]

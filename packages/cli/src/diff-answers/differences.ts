@@ -5,6 +5,7 @@ import type { SeenAnswers } from './seen-answers.ts'
  * the record's share. So the chance that only one of them gives it halves with each occurrence.
  */
 
+/** How the answers of two servers can differ. */
 export type DifferenceKind = 'lost' | 'rcode' | 'answers' | 'scope' | 'ttl'
 
 /** So many halvings leave about one chance in a billion, which is safe for a whole query log. */

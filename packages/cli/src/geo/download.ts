@@ -21,6 +21,7 @@ export interface GeoSource {
 const DBIP_URL = 'https://download.db-ip.com/free/dbip-city-lite-{month}.mmdb.gz'
 const DBIP_OCTETS = 134e6
 
+/** Whether no source is named, so that the database comes from DB-IP. */
 export function isDefaultSource({ url, edition, package: name }: GeoSource): boolean {
   return (url ?? edition ?? name) === undefined
 }

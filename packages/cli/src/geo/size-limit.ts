@@ -15,7 +15,10 @@ const OCTETS_MAX: number = 1024 * MB
 const BASE_OCTETS: number = 160 * MB
 const COPIES = 3.3
 
-/** An update often runs beside a server, and must not take the memory that the server needs. Call it before the download. */
+/**
+ * Finds the largest download that fits into the free memory. An update often runs beside a server, and must not take the memory that the
+ * server needs. Call it before the download.
+ */
 export function findSizeLimit(freeOctets: number = freeMemory()): SizeLimit {
   const octets = Math.floor(Math.max(0, freeOctets - BASE_OCTETS) / COPIES)
   if (octets >= OCTETS_MAX)

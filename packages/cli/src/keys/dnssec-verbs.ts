@@ -50,6 +50,7 @@ export function importKey({ file, dir }: InputOf<typeof DNSSEC_IMPORT>): void {
   writeKey(key, dir, { texts })
 }
 
+/** `windrose keys dnssec list`: prints the keys of a zone with their states and dates. */
 export function listKeys({ zone, dir }: InputOf<typeof DNSSEC_LIST>): void {
   const now = nowSeconds()
   const rows = keysOf(apexOf(zone), dir).map(({ name, isEntry, times }) => [

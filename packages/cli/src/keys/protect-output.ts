@@ -1,7 +1,10 @@
 import { fchmodSync, fstatSync } from 'node:fs'
 import { printNote, surroundings } from '@windrose/terminal'
 
-/** The shell usually creates the file of `> FILE` readable by everybody. One that has content is a log, and keeps its mode. */
+/**
+ * Makes a file private if the secret is redirected into it. The shell usually creates the file of `> FILE` readable by everybody. One that
+ * has content is a log, and keeps its mode.
+ */
 export function protectOutput(secret: 'token' | 'key'): void {
   const { stdout } = surroundings()
   if (!('fd' in stdout) || typeof stdout.fd !== 'number') return

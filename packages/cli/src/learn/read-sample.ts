@@ -11,6 +11,7 @@ export interface Sample {
   readonly ms: number
 }
 
+/** The samples in one line, or why it cannot be read. */
 export type ReadLine = readonly Sample[] | { readonly problem: string }
 
 /**

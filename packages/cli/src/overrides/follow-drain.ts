@@ -58,6 +58,7 @@ function refuseObstacles(bodies: readonly DrainBody[]): void {
 /** A resolver counts in whole seconds, and so does the cache behind it. */
 const ROUNDING_SECONDS = 2
 
+/** What the probes after a deploy have shown of a target that works. */
 export interface Healthy {
   /** Such as `web/fra is healthy`. */
   readonly summary: string

@@ -16,6 +16,7 @@ export function describeObstacles(
   return [...unreached, ...describeStaying(unexcused)]
 }
 
+/** Says which clients stay at a drained target, for the first few services. */
 export function describeStaying(staying: DrainBody['staying']): readonly string[] {
   const rest =
     staying.length > NAMED

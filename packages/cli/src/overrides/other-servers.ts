@@ -25,7 +25,10 @@ export async function refuseUndrained(
   )
 }
 
-/** For `deploy begin`, which pipelines run on one server after the other. */
+/**
+ * Warns of servers that share no store, and still hand out the target. It is for `deploy begin`, which pipelines run on one server after
+ * the other.
+ */
 export async function warnOfUndrained(pipeline: Pipeline, drain: DrainHandle, target: string): Promise<void> {
   for (const name of await survey(pipeline, drain, target))
     pipeline.note(`warning: ${name} shares no store, and still hands out ${target}: run "deploy begin" there too`)

@@ -172,7 +172,7 @@ export function listDistinct(overrides: readonly OverrideBody[]): readonly Overr
   return [...new Map(overrides.map((override) => [`${override.id} ${override.target}`, override])).values()]
 }
 
-/** Such as `drain site:fra (alice: kernel update)`. */
+/** Describes an override for people: `drain site:fra (alice: kernel update)`. */
 export function describeOverride(override: OverrideBody): string {
   return `${actionWords(override)} ${override.target} (${override.author}: ${override.reason})`
 }

@@ -8,7 +8,7 @@ const SERVICES_SHOWN = 3
 /** The server goes through all client networks for it, in a thread that yields to answering. */
 const PREVIEW_TIMEOUT_MS = 120_000
 
-/** The preview of the drain of a site: the dashboard's headline, and who would move in its first services. */
+/** Prints the preview of the drain of a site: the dashboard's headline, and who would move in its first services. */
 export async function printMoves(client: Pick<ControlClient, 'call'>, made: OverrideMadeBody): Promise<void> {
   const { action, startsAt, createdAt } = made.override
   const target = parseOverrideTarget(made.override.target)

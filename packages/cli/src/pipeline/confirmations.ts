@@ -21,8 +21,8 @@ export function awaitConfirmed(
 }
 
 /**
- * The same for the servers that are known to run. One that has just died counts as running until the vantages notice. The change is
- * made, so a failure says which servers have it. `what` names it, such as `the drain`.
+ * Like `awaitConfirmed`, for the servers that are known to run. One that has just died counts as running until the vantages notice. The
+ * change is made, so a failure says which servers have it. `what` names it, such as `the drain`.
  */
 export async function awaitRunning(pipeline: Pipeline, change: Change, what: string): Promise<readonly string[]> {
   const { have, missing } = change.servers
@@ -54,6 +54,7 @@ async function awaitNone(
   return awaited
 }
 
-/** The vantages need this long to find that a server has just died. */
+/** The wait for a confirmation. The vantages need this long to find that a server has just died. */
 export const CONFIRM_MS = 20_000
+/** The time between two questions to a server while a command waits. */
 export const POLL_MS = 1000

@@ -15,6 +15,7 @@ export interface Pipeline {
   readonly sleep: (ms: number) => Promise<void>
 }
 
+/** The part of the control client that a deploy uses. */
 export interface DeployClient extends Pick<ControlClient, 'call' | 'forgetServer' | 'tokenEndsInMs'> {
   /** A client for each server that the command is given, the one in use first. */
   readonly split: () => readonly { readonly api: string; readonly client: DeployClient }[]

@@ -21,6 +21,7 @@ export function commitTimeOf(file: string): number {
   return Number(/^committer .* (\d+) \S+$/m.exec(git(file, 'cat-file', 'commit', 'HEAD') ?? '')?.[1]) * 1000
 }
 
+/** Whether a file's repository is a shallow clone. */
 export function isShallow(file: string): boolean {
   return git(file, 'rev-parse', '--is-shallow-repository') === 'true'
 }

@@ -4,7 +4,7 @@ import { planHeadline } from './plan-headline.ts'
 import { planSections } from './plan-sections.ts'
 import { LINES_MAX, remarks, sidesText } from './plan-text.ts'
 
-/** Prints a plan as a comment for a pull request. Names, reasons and records are in code blocks, where nothing is markup. */
+/** Formats a plan as a comment for a pull request. Names, reasons and records are in code blocks, where nothing is markup. */
 export function planMarkdown(body: PlanBody): string {
   const sections = planSections(body, LINES_MAX).flatMap(({ title, lines, leftOut }) => [
     `#### ${title}`,
@@ -17,7 +17,7 @@ export function planMarkdown(body: PlanBody): string {
   return [HEADING, codeBlock('text', [planHeadline(body)]), ...sections, foot].join('\n\n')
 }
 
-/** Prints why there is no plan. */
+/** Formats why there is no plan, as a comment for a pull request. */
 export function refusalMarkdown(lines: readonly string[]): string {
   return [HEADING, '**Refused.**', codeBlock('text', lines)].join('\n\n')
 }

@@ -4,7 +4,7 @@ import { paint, visible } from '@windrose/terminal'
 import { planHeadline } from './plan-headline.ts'
 import { type PlanLine, planSections } from './plan-sections.ts'
 
-/** Prints a plan for a terminal: only what differs, the most dangerous first. */
+/** Formats a plan for a terminal: only what differs, the most dangerous first. */
 export function planText(body: PlanBody): string {
   const sections = planSections(body, LINES_MAX).map(({ title, lines, leftOut }) =>
     [paint('bold', title), ...lines.flatMap(lineText), ...(leftOut > 0 ? [`  and ${leftOut} more`] : [])].join('\n'),

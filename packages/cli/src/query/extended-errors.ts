@@ -28,6 +28,7 @@ export function extendedErrorsOf({ edns }: Pick<Message, 'edns'>): readonly Exte
     })
 }
 
+/** Formats an extended error as dig does. */
 export function formatExtendedError({ code, name, text }: ExtendedError): string {
   return `; EDE ${code}${name === null ? '' : ` (${name})`}${text === '' ? '' : `: ${printableText(text, 500)}`}`
 }

@@ -1,7 +1,7 @@
 import type { RolloutBody } from '@windrose/api'
 import { foreignLines } from '@windrose/terminal'
 
-/** `apply 3f2a829e by alice: new site` */
+/** Formats the title of a rollout: `apply 3f2a829e by alice: new site`. */
 export function rolloutTitle({
   kind,
   id,

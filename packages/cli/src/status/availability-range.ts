@@ -2,6 +2,7 @@ import { readTime } from '@windrose/system'
 import { CommandFailure, ExitCode } from '@windrose/terminal'
 import { readDurationOption } from '../times.ts'
 
+/** The options that choose the time of a report. */
 export interface RangeOptions {
   readonly since: string
   readonly month?: string | undefined
@@ -9,7 +10,7 @@ export interface RangeOptions {
   readonly to?: string | undefined
 }
 
-/** In epoch milliseconds. Without `to`, it lasts until now. */
+/** The time of a report, in epoch milliseconds. Without `to`, it lasts until now. */
 export interface Range {
   readonly from: number
   readonly to?: number
@@ -38,7 +39,7 @@ export function readRange({ since, month, from, to }: RangeOptions, now: number)
   return checkRange({ from: first, to: last + DAY_MS }, `--from ${from}`, `--to ${to}`, now)
 }
 
-/** `2026-03-09`: the day (UTC) of a time in epoch milliseconds. */
+/** Formats the day (UTC) of a time in epoch milliseconds: `2026-03-09`. */
 export function formatDay(time: number): string {
   return new Date(time).toISOString().slice(0, 10)
 }

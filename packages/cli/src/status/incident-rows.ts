@@ -12,7 +12,10 @@ import {
 import { paint } from '@windrose/terminal'
 import { formatFirst } from '@windrose/text'
 
-/** `site fra is down for web, api: timeout; up to 25 % of a service's recent queries go to iad, sin`: one move for all services. */
+/**
+ * Formats an incident with one move for all its services: `site fra is down for web, api: timeout; up to 25 % of a service's recent queries
+ * go to iad, sin`.
+ */
 export function incidentLine(incident: IncidentBody): string {
   const moves = incident.services
     .flatMap((service) => largestMove({ services: [service] }) ?? [])

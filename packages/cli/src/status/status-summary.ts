@@ -66,6 +66,7 @@ export function connectionLines(status: StatusBody): readonly string[] {
   return hasMoved ? ['DNS moves only new connections'] : []
 }
 
+/** The lines of the first notes of a status. */
 export function noteLines(status: StatusBody): readonly string[] {
   const notes = shownNotes(status)
   const lines = notes.slice(0, NOTES_SHOWN).map(({ message }) => `note: ${message}`)

@@ -2,9 +2,10 @@ import { InvalidArgumentError } from 'commander'
 
 /* The options and the readers of values that several verbs have. */
 
+/** The option `--json`. */
 export const JSON_OPTION = { '--json': { help: 'print JSON', progress: false } } as const
 
-/** For `clientOf`, in a verb about one machine. They come last in a verb's options, after `--json`. */
+/** The options of `clientOf`, for a verb about one machine. They come last in a verb's options, after `--json`. */
 export const API_OPTIONS = {
   '--api <url>': { help: 'control API of the server (default: the server on this machine)', env: 'WINDROSE_API' },
   '--token-file <file>': {
@@ -14,18 +15,22 @@ export const API_OPTIONS = {
   '--ca-file <file>': { help: 'CA certificates (PEM) to verify the server', env: 'WINDROSE_CA_FILE' },
 } as const
 
+/** `JSON_OPTION` and `API_OPTIONS` together. */
 export const JSON_AND_API = { ...JSON_OPTION, ...API_OPTIONS }
 
-/** The same for a verb that any server of the fleet can serve. */
+/** Like `API_OPTIONS`, for a verb that any server of the fleet can serve. */
 export const FLEET_OPTIONS = {
   ...API_OPTIONS,
   '--api <url>': { ...API_OPTIONS['--api <url>'], fallbackEnv: 'WINDROSE_API_FALLBACKS' },
 } as const
 
+/** `JSON_OPTION` and `FLEET_OPTIONS` together. */
 export const JSON_AND_FLEET = { ...JSON_OPTION, ...FLEET_OPTIONS }
 
+/** The option `--config`. */
 export const CONFIG_OPTION = { '-c, --config <file>': { help: 'configuration file', default: 'windrose.yaml' } }
 
+/** The option `--namespace`. */
 export const NAMESPACE_OPTION = {
   '--namespace <name>': { help: 'health.namespace of the servers', default: 'default' },
 }
@@ -36,7 +41,7 @@ export function wholeNumber(text: string): number {
   return Number(text)
 }
 
-/** The same for options where 0 makes no sense. */
+/** Like `readWholeNumber`, for options where 0 makes no sense. */
 export function numberAboveZero(text: string): number {
   const value = wholeNumber(text)
   if (value === 0) throw new InvalidArgumentError('Expected a whole number above 0.')
@@ -53,11 +58,12 @@ export function addWords(text: string, before: readonly string[] | false = []): 
   return [...(before || []), ...text.split(/\s+/).filter((word) => word !== '')]
 }
 
-/** For the verbs that work on the files of one owner. */
+/** The option `--team`, for the verbs that work on the files of one owner. */
 export const TEAM_OPTION = {
   '--team <name>': "work on the files of this team (default: the token's team, or else the platform)",
 } as const
 
+/** The option `--overrule`. */
 export const OVERRULE_OPTION = {
   '--overrule <team>': {
     help: "go on even if the change conflicts with this team's files, whose conflicting entries are then ignored; repeat for several",
@@ -66,6 +72,7 @@ export const OVERRULE_OPTION = {
   },
 } as const
 
+/** The option `--allow-broken-chain`. */
 export const ALLOW_BROKEN_CHAIN = {
   '--allow-broken-chain':
     'go on even if the keys of a signed zone would no longer match the DS record in the parent zone',

@@ -31,7 +31,7 @@ export function capacityText(
   return `${text}\nFULL AT is the query rate of the service at which this site is full.`
 }
 
-/** Prints the measured load of the sites, and what the change would make of it. */
+/** Formats the measured load of the sites, and what the change would make of it. */
 export function loadsText(loads: SimulationBody['loads']): string {
   const rows = loads.map(({ site, unit, before, after, limit }) => [
     site,
@@ -44,7 +44,7 @@ export function loadsText(loads: SimulationBody['loads']): string {
   return numberTable(['SITE', 'LOAD BEFORE', 'AFTER', 'LIMIT', '', ''], rows, 3)
 }
 
-/** Prints the effect of recorded queries on the sites. */
+/** Formats the effect of recorded queries on the sites. */
 export function demandText(demand: DemandBody): string {
   const { queries, others, seconds, sites, badLines, badLinesLeftOut } = demand
   const serving = sites.filter(({ queriesBefore, queriesAfter }) => queriesBefore > 0 || queriesAfter > 0)

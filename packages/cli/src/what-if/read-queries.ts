@@ -25,6 +25,7 @@ export function reportBadLines(file: string, { badLines, badLinesLeftOut }: Retu
   return ExitCode.refused
 }
 
+/** Prints a note if only a sample of the queries is used. */
 export function noteSampled(file: string, { oneIn }: CondensedLog): void {
   if (oneIn > 1) printNote(`note: ${file} has too many different queries: using a sample of 1 in ${oneIn}`)
 }

@@ -5,7 +5,7 @@ import { formatAlignedPercent, formatLargeNumber } from '@windrose/text'
 import { capacityText, demandText, loadsText } from './capacity-text.ts'
 import { formatSite, shareAt } from './print-shares.ts'
 
-/** Prints a simulation: for each service where its clients go, which of them move, and the effect on the sites. */
+/** Formats a simulation: for each service where its clients go, which of them move, and the effect on the sites. */
 export function simulationText(body: SimulationBody): string {
   const alike = new Map<string, string[]>()
   const shown = body.services.filter(({ service, sameAs, queries }) => {

@@ -41,7 +41,7 @@ export function deriveKeys(check: CheckSettings): CheckSettings {
   return { ...check, ...timing, keep_connection: keepMs || undefined }
 }
 
-/** The same for the keys that all types of check have. */
+/** Like `deriveKeys`, for the keys that all types of check have. */
 export function deriveTiming(keys: Keys): Pick<Keys, 'down_after' | 'fast_interval'> & { readonly interval: number } {
   const interval = intervalOf(keys)
   const share = (part: number): number =>

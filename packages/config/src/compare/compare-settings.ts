@@ -20,6 +20,7 @@ export function compareSettings(before: KeptSettings, after: KeptSettings, withM
   return [...comparison.lines, ...files, ...comparison.inheritedLines]
 }
 
+/** Parses the settings that a configuration has kept. */
 export function treeOf({ octets }: KeptSettings): SettingsTree {
   return JSON.parse(Buffer.from(octets.buffer, octets.byteOffset, octets.length).toString()) as SettingsTree
 }
@@ -136,6 +137,7 @@ function show(path: DocumentPath, { written, parsed }: Value): string | undefine
   return written === undefined || written === null ? 'not set' : showValue(path, written, parsed)
 }
 
+/** Whether a value is a list or a mapping. */
 export function isNested(value: unknown): value is object {
   return typeof value === 'object' && value !== null
 }
@@ -162,7 +164,9 @@ function inside({ parsed, written }: Value, key: string | number): Value {
   return { parsed: of(parsed), written: of(written) }
 }
 
-/** The order of keys counts too. The schema has put its own keys in order, so only that of names is left. */
+/**
+ * Whether two values are equal, in the order of their keys too. The schema has put its own keys in order, so only that of names is left.
+ */
 export function isSame(one: unknown, other: unknown): boolean {
   if (!isNested(one) || !isNested(other)) return one === other
   if (Array.isArray(one) !== Array.isArray(other)) return false

@@ -12,10 +12,11 @@ export interface KeptSettings {
   /** A hash of each file that the settings name, without its comments, by its path from the folder of the main file. */
   readonly files: ReadonlyMap<string, string>
   readonly hasMachineSettings: boolean
-  /** It may be meant for servers that have their own machine settings. */
+  /** Whether it may be meant for servers that have their own machine settings. */
   readonly isFleetFile: boolean
 }
 
+/** The settings of a configuration, both as parsed and as written. */
 export interface SettingsTree {
   /** With defaults, and in one form. They decide what differs. */
   readonly parsed: unknown
@@ -25,7 +26,7 @@ export interface SettingsTree {
   readonly orders: Readonly<Record<string, readonly string[]>>
 }
 
-/** `digests` are by absolute path. */
+/** Keeps what a configuration was made of. `digests` are by absolute path. */
 export function keepSettings(
   { file, document, settings }: FileSettings,
   digests: ReadonlyMap<string, string>,

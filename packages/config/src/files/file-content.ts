@@ -26,16 +26,18 @@ export function stampOf(path: string): string | undefined {
 
 const SETTLED_MS = 2000
 
+/** The SHA-256 of a file. It is computed once. */
 export function digestOf(content: FileContent): string {
   content.digest ??= hash('sha256', content.octets, 'base64url')
   return content.digest
 }
 
+/** The text of a file that is not a master file. */
 export function textOf(octets: Uint8Array): string {
   return decodeText(octets)
 }
 
-/** In a master file, octets that are not UTF-8 are served as they are, as in BIND. */
+/** The text of a master file. Octets that are not UTF-8 are served as they are, as in BIND. */
 export function masterTextOf(octets: Uint8Array): string {
   return decodeKeepingOctets(octets)
 }

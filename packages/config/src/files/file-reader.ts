@@ -40,7 +40,7 @@ export interface FileReader {
 }
 
 /**
- * For a configuration from somebody who may not read this machine's files. It is compiled from given contents alone, without
+ * The limits for a configuration from somebody who may not read this machine's files. It is compiled from given contents alone, without
  * secrets, so it can be asked for its answers but not served.
  */
 export interface Sandbox {
@@ -57,6 +57,7 @@ export interface Mounted {
   readonly isLocal: (path: string) => boolean
 }
 
+/** A master file that was read. Its text is made only on demand. */
 export interface MasterFile {
   readonly file: string
   /** In octets. */
@@ -74,8 +75,8 @@ export type KnownFiles = ReadonlyMap<string, FileContent>
 export type FileContents = ReadonlyMap<string, Uint8Array>
 
 /**
- * Each file is read from the disk once, so one compilation sees one state of it. Only regular files are read, and at most
- * `octetsMax` in total: so reading always ends and fits into memory, whatever a file names.
+ * Creates the reader for one compilation. Each file is read from the disk once, so one compilation sees one state of it. Only regular files
+ * are read, and at most `octetsMax` in total: so reading always ends and fits into memory, whatever a file names.
  *
  * Files in `given` are not read from the disk; in a sandbox no others are read at all.
  */

@@ -43,7 +43,7 @@ export function readOwnFile(
   return { file, text: undefined }
 }
 
-/** The same for a secret: warns if everybody on the machine can read it. */
+/** Like `readOwnFile`, for a secret: warns if everybody on the machine can read it. */
 export function readSecretFile(...asked: Parameters<typeof readOwnFile>): OwnFile {
   const [compilation, path] = asked
   const read = readOwnFile(...asked)
@@ -53,7 +53,10 @@ export function readSecretFile(...asked: Parameters<typeof readOwnFile>): OwnFil
   return read
 }
 
-/** The same for a secret that only a reload takes in, so that a plan can list its change. Servers follow all others by themselves. */
+/**
+ * Like `readSecretFile`, for a secret that only a reload takes in, so that a plan can list its change. Servers follow all others by
+ * themselves.
+ */
 export function readCompiledSecret(...asked: Parameters<typeof readOwnFile>): OwnFile {
   const read = readSecretFile(...asked)
   if (read.text !== undefined) asked[0].secrets?.set(read.file, digestOf({ octets: Buffer.from(read.text) }))

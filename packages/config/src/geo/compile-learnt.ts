@@ -6,7 +6,7 @@ import { type Compilation, report, reportError } from '../compilation.ts'
 import type { Learnt, Site } from '../configuration.ts'
 import { relativeFile } from '../values/relative-file.ts'
 
-/** A missing file is only a warning: `windrose learn` needs the configuration to make the first one. */
+/** Compiles `geo.learnt`. A missing file is only a warning: `windrose learn` needs the configuration to make the first one. */
 export function compileLearnt(
   compilation: Compilation,
   sites: readonly Site[],

@@ -49,7 +49,10 @@ function plainName(of: AreaMatcher): string {
 /** The vantages, and how clients get their views. */
 export type CompiledViews = Pick<HealthConfiguration, 'vantages' | 'views'>
 
-/** Views are on by default if a vantage has areas or a rule names a vantage: both only make sense with views. */
+/**
+ * Compiles the vantages and their views. Views are on by default if a vantage has areas or a rule names a vantage: both only make sense
+ * with views.
+ */
 export function compileViews(
   compilation: Compilation,
   vantages: readonly Vantage[],

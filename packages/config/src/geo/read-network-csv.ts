@@ -54,8 +54,8 @@ function octetsOf({ reader, document }: Compilation, name: string): Uint8Array |
 }
 
 /**
- * Without a header, the first row with a known site or a country code decides, so that a slip such as "USA" costs only its line.
- * "de" is a site if there is one of that name, and "DE" is a country.
+ * Returns a test of whether a table gives networks their sites. Without a header, the first row with a known site or a country code
+ * decides, so that a slip such as "USA" costs only its line. "de" is a site if there is one of that name, and "DE" is a country.
  */
 export function siteTest({
   settings: { sites },

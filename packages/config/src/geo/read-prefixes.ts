@@ -25,7 +25,7 @@ export function readPrefixAt(compilation: Compilation, path: DocumentPath, text:
   return read?.prefix
 }
 
-/** Undefined for an empty list, because a prefix list takes half a megabyte. */
+/** A prefix list; undefined if there are no prefixes, because a list takes half a megabyte. */
 export function listAny(prefixes: readonly Prefix[]): PrefixList | undefined {
   return prefixes.length === 0 ? undefined : buildPrefixList(prefixes)
 }

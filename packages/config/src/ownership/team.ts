@@ -21,6 +21,7 @@ export interface Team extends TeamGrant {
   readonly droppedPools: readonly { readonly service: string; readonly site: string }[]
 }
 
+/** An entry of a team's files that is not served, and why. */
 export interface LeftOutEntry {
   /** As the team's file has it: `services.cart`. */
   readonly entry: string

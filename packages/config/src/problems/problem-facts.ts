@@ -11,11 +11,12 @@ export interface ProblemFacts {
   readonly isMistake?: true
 }
 
-/** The facts follow copies of the problem, but reach neither JSON nor other threads. */
+/** Attaches facts to a problem. They follow its copies, but reach neither JSON nor other threads. */
 export function withFacts(problem: Problem, facts: ProblemFacts): Problem {
   return Object.assign(problem, { [FACTS]: facts })
 }
 
+/** The facts that `withFacts` has attached to a problem. */
 export function factsOf(problem: Problem & { readonly [FACTS]?: ProblemFacts }): ProblemFacts {
   return problem[FACTS] ?? {}
 }

@@ -32,6 +32,7 @@ export function compileListen(
   return listen
 }
 
+/** Whether two sockets have the same address and port. */
 export function sameSocket(a: SocketAddress, b: SocketAddress): boolean {
   return a.address === b.address && a.port === b.port
 }

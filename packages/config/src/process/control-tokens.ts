@@ -142,6 +142,7 @@ export function readTokens(text: string): readonly KeptToken[] | { readonly prob
   }
 }
 
+/** Formats tokens as the text of the tokens file. */
 export function formatTokens(tokens: readonly KeptToken[]): string {
   const entries = tokens.map(({ name, issued, ...token }) => {
     const sha256 = new Scalar(token.sha256)
@@ -151,6 +152,7 @@ export function formatTokens(tokens: readonly KeptToken[]): string {
   return stringify(Object.fromEntries(entries))
 }
 
+/** Whether a token has expired at a time, in epoch milliseconds. */
 export function hasExpired({ expires }: KeptToken, nowMs: number): boolean {
   return expires !== undefined && Date.parse(expires) <= nowMs
 }

@@ -26,6 +26,7 @@ export interface HealthConfiguration {
   readonly views: 'off' | 'areas' | 'nearest'
 }
 
+/** A place that probes, and the clients that get its view. */
 export interface Vantage {
   readonly name: string
   /** Degrees, north positive. */

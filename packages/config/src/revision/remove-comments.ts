@@ -105,13 +105,14 @@ function hashEdited(
   })
 }
 
+/** Removes the comments of a steer file. */
 export function withoutSteerComments(text: string): string {
   return text.replace(/(?<!\S)#[^\n]*/g, '')
 }
 
 /**
- * The semicolons stay, for the warning about text that one cuts off. So does an octet that is not UTF-8, because it decides how
- * the rest of the file is read.
+ * Removes the comments of a master file. The semicolons stay, for the warning about text that one cuts off. So does an octet that is not
+ * UTF-8, because it decides how the rest of the file is read.
  */
 export function withoutMasterComments(text: string): string {
   return text.replace(/"[^"\\\n]*(?:\\[\s\S][^"\\\n]*)*"?|\\[^\n]|;[^\n]*/g, (found) => {

@@ -17,8 +17,9 @@ export interface RevisionFiles {
   readonly isOwn?: true
 }
 
+/** The name of the main file of a revision. */
 export const MAIN_FILE = 'windrose.yaml'
-/** Of all paths and texts of a revision. */
+/** The size limit of all paths and texts of a revision together. */
 export const REVISION_OCTETS_MAX: number = 16 << 20
 const REVISION_FILES_MAX = 50_000
 const PATH_MAX = 1024
@@ -85,6 +86,7 @@ export function textOfOctets(octets: Uint8Array): string {
   return buffer.toString('latin1').replace(/[\x80-\xff]/g, (one) => String.fromCharCode(0xdc00 + one.charCodeAt(0)))
 }
 
+/** The octets of a text from `textOfOctets`. */
 export function octetsOfText(text: string): Uint8Array {
   // Latin-1 keeps the low octet of each character.
   return Buffer.from(text, /[\udc80-\udcff]/u.test(text) ? 'latin1' : 'utf8')
@@ -154,6 +156,7 @@ export function mountRevision(revision: RevisionFiles, main: string): FileConten
   return mountFiles(upgradedFilesOf(revision), main)
 }
 
+/** Gives texts their absolute paths, with the main file at `main`. */
 export function mountFiles(files: RevisionFiles['files'], main: string): FileContents {
   const { [MAIN_FILE]: text = '', ...others } = files
   const mounted = Object.entries(others).map(

@@ -21,6 +21,7 @@ function schemasAt(schema: z.ZodType, path: DocumentPath): JsonSchema[] {
   return nodes.flatMap((node) => alternatives(node, root))
 }
 
+/** The JSON Schema of a schema. It is made once. */
 export function jsonSchemaOf(schema: z.ZodType): JsonSchema {
   const known = made.get(schema)
   if (known !== undefined) return known

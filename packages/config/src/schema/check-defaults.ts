@@ -34,4 +34,5 @@ export const checkDefaultsSchema = z
     'Defaults for all checks, also for those of teams. A key of the check itself wins. See docs/checks.md#defaults-for-all-checks. Default: none.',
   )
 
+/** The section `check_defaults`, as parsed. */
 export type CheckDefaults = NonNullable<z.infer<typeof checkDefaultsSchema>>

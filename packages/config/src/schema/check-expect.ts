@@ -6,6 +6,7 @@ const statusSchema = z
   .string()
   .regex(/^[1-5]\d\d(-[1-5]\d\d)?$/, { error: 'expected a status or a range\nfor example "204" or "200-299"' })
 
+/** The HTTP statuses that a check expects: one, or a list. */
 export const statusesSchema = z
   .union([statusSchema, z.array(z.union([integerBetween(100, 599), statusSchema])).min(1)], {
     error:
@@ -13,10 +14,13 @@ export const statusesSchema = z
   })
   .meta({ title: 'statuses' })
 
+/** The expected statuses, as parsed. */
 export type StatusSettings = z.infer<typeof statusesSchema>
 
+/** The name of an HTTP header. */
 export const headerNameSchema = z.string().regex(/^[!#$%&'*+.^_`|~0-9A-Za-z-]+$/, { error: 'not a header name' })
 
+/** The key `expect` of a check. */
 export const expectSchema = z
   .strictObject({
     status: statusesSchema

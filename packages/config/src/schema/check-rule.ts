@@ -4,6 +4,7 @@ import { integerBetween, nameSchema, switchSchema } from './name.ts'
 /** What checks must report for an endpoint to be up, as written in the file: the name of one, or a mapping with one way. */
 export type CheckRuleSettings = string | CheckRuleOptions
 
+/** A rule of checks in its long form, as written in the file. */
 export interface CheckRuleOptions {
   readonly check?: string | undefined
   readonly critical?: boolean | undefined

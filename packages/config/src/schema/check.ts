@@ -16,7 +16,7 @@ import { expectSchema, headerNameSchema, statusesSchema } from './check-expect.t
 import { durationBetween } from './duration.ts'
 import { addressSchema, integerBetween, localFileSchema, nameSchema, switchSchema, textSchema } from './name.ts'
 
-/** In the order of docs/checks.md. */
+/** The types of check, in the order of docs/checks.md. */
 export const CHECK_TYPES = [
   'http',
   'https',
@@ -343,8 +343,10 @@ const checkSchema = z.strictObject({
     ),
 })
 
+/** One entry of the section `checks`, as parsed. */
 export type CheckSettings = z.infer<typeof checkSchema>
 
+/** The section `checks`. */
 export const checksSchema = z
   .record(nameSchema, checkSchema)
   .prefault({})

@@ -28,6 +28,7 @@ const networkSchema = z.strictObject({
     .describe('Why the entry exists. `windrose explain` shows this comment. Default: none.'),
 })
 
+/** One entry of `geo.networks`, as parsed. */
 export type NetworkSettings = z.infer<typeof networkSchema>
 
 /** What a file of networks holds. */
@@ -35,9 +36,12 @@ export const networkFileSchema = z.array(networkSchema, {
   error: 'expected a list of networks\nfor example [{ prefix: 10.20.0.0/16, sites: [fra] }]',
 })
 
+/** How distances are measured: along `cables`, or on a `great_circle`. */
 export const distanceSchema = z.enum(['cables', 'great_circle'])
+/** One of the ways to measure distances. */
 export type Distance = z.infer<typeof distanceSchema>
 
+/** The section `geo`. */
 export const geoSchema = z
   .strictObject({
     databases: z

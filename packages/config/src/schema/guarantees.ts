@@ -56,4 +56,5 @@ export const guaranteesSchema = z
     'Rules about where clients go, such as "German clients get only Frankfurt". windrose tries to prove that each rule holds for every client, whichever sites fail. windrose refuses a configuration that breaks a guarantee. See docs/how-to/guarantees.md. Default: none.',
   )
 
+/** One entry of the section `guarantees`, as parsed. */
 export type GuaranteeSettings = z.infer<typeof guaranteeSchema>

@@ -18,6 +18,7 @@ const vantageSchema = z.strictObject({
     ),
 })
 
+/** The section `health`. */
 export const healthSchema = z
   .strictObject({
     stores: z

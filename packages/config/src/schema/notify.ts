@@ -3,7 +3,7 @@ import { headerNameSchema } from './check-expect.ts'
 import { durationBetween } from './duration.ts'
 import { nameSchema, pathSchema, textSchema } from './name.ts'
 
-/** They are applied when a receiver is compiled, because they depend on its other keys. */
+/** The defaults of a receiver. They are applied when it is compiled, because they depend on its other keys. */
 export const NOTIFY_DEFAULTS: { readonly format: 'json'; readonly pagerDutyUrl: string; readonly pageAfterMs: number } =
   {
     format: 'json',
@@ -19,6 +19,7 @@ const mailboxSchema = z
   .max(254, { error: 'an address has at most 254 characters', abort: true })
   .regex(z.regexes.html5Email, { error: ONE_MAILBOX })
 
+/** The section `notify`. */
 export const notifySchema = z
   .array(
     z.strictObject({

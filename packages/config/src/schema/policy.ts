@@ -9,7 +9,7 @@ export type StepSettings = StepName | StepOptions
 
 type StepName = (typeof STEP_NAMES)[number]
 
-/** Exactly one of these. */
+/** A step with options, as written in the file. It has exactly one of these keys. */
 export interface StepOptions {
   readonly geo?: GeoStepSettings<StepSettings> | undefined
   /** Tiers of sites, most preferred first, or that and more. */

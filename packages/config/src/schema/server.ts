@@ -9,6 +9,7 @@ const characterStringSchema = z
   .regex(/^[\x20-\x7e]*$/, { error: 'only printable ASCII' })
   .max(255)
 
+/** The key `server.nsid` (RFC 5001). */
 export const nsidSchema = z.string().min(1).max(128)
 
 /** What Linux allows, as far as it is printable ASCII. */
@@ -16,6 +17,7 @@ const interfaceSchema = z.string().regex(/^(?!\.\.?$)[!-.0-9;-~]{1,15}$/, {
   error: 'expected the name of a network interface, with up to 15 characters\nfor example eth0; "ip link" lists them',
 })
 
+/** The section `server`. */
 export const serverSchema = z
   .strictObject({
     udp_threads: integerBetween(1, 256)
@@ -165,4 +167,5 @@ export const serverSchema = z
   .prefault({})
   .describe('How queries are received and answered.')
 
+/** The section `server`, as parsed. */
 export type ServerSettings = z.infer<typeof serverSchema>

@@ -59,6 +59,7 @@ const endpointSchema = z
   })
   .transform((endpoint) => (typeof endpoint === 'string' ? { address: endpoint, weight: 1 } : endpoint))
 
+/** One endpoint of a pool, as parsed. */
 export type EndpointSettings = z.infer<typeof endpointSchema>
 
 const nestedSchema = z.strictObject({
@@ -72,6 +73,7 @@ const nestedSchema = z.strictObject({
     ),
 })
 
+/** A pool that stands for another service, as parsed. */
 export type NestedSettings = z.infer<typeof nestedSchema>
 
 const poolOptionsSchema = z.strictObject({
@@ -199,8 +201,10 @@ const serviceSchema = z.strictObject({
     ),
 })
 
+/** One entry of the section `services`, as parsed. */
 export type ServiceSettings = z.infer<typeof serviceSchema>
 
+/** The section `services`. */
 export const servicesSchema = z
   .record(nameSchema, serviceSchema)
   .prefault({})

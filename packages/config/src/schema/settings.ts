@@ -174,4 +174,5 @@ export const configurationSchema = z.strictObject({
  */
 export type Settings = z.infer<typeof configurationSchema>
 
+/** The least level of the lines that are logged. */
 export type LogLevel = Settings['log']['level']

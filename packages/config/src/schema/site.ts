@@ -51,6 +51,7 @@ const sourceSchema = z.strictObject({
     ),
 })
 
+/** Where a site's load is read, as parsed. */
 export type LoadSourceSettings = z.infer<typeof sourceSchema>
 
 const capacitySchema = z
@@ -98,8 +99,10 @@ const capacitySchema = z
       : capacity,
   )
 
+/** The capacity of a site, as parsed. */
 export type CapacitySettings = z.infer<typeof capacitySchema>
 
+/** One entry of the section `sites`. */
 export const siteSchema = z.strictObject({
   title: textSchema
     .max(40, { error: 'a title has at most 40 characters' })

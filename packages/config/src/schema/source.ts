@@ -32,8 +32,10 @@ const sourceSchema = z
     error: 'a source has one of "file" and "srv"',
   })
 
+/** A file or SRV name that lists a pool's endpoints, as parsed. */
 export type SourceSettings = z.infer<typeof sourceSchema>
 
+/** The sources of a pool, by name. */
 export const poolSourcesSchema = z
   .record(nameSchema, sourceSchema)
   .optional()

@@ -40,4 +40,5 @@ export const storeSchema = z
   )
   .transform((store) => (typeof store === 'string' ? { url: store } : store))
 
+/** One entry of `health.stores`, as parsed. */
 export type StoreSettings = z.infer<typeof storeSchema>

@@ -5,6 +5,7 @@ import { nameSchema, pathSchema, prefixSchema, textSchema } from './name.ts'
 import { servicesSchema } from './service.ts'
 import { zoneSchema } from './zone.ts'
 
+/** The most teams in a configuration. */
 export const TEAMS_MAX = 200
 const ENTRIES_MAX = 1000
 
@@ -62,4 +63,5 @@ export const teamFileSchema = z.strictObject({
   guarantees: guaranteesSchema,
 })
 
+/** A team's file, as parsed. */
 export type TeamSettings = z.infer<typeof teamFileSchema>

@@ -76,6 +76,7 @@ const updateSchema = z.strictObject({
     ),
 })
 
+/** One entry of the section `zones`. */
 export const zoneSchema = z.strictObject({
   records: z
     .union([pathSchema, primariesSchema], { error: 'expected a master file, or { primaries: [ADDRESS] }' })
@@ -126,8 +127,10 @@ export const zoneSchema = z.strictObject({
     ),
 })
 
+/** One entry of the section `zones`, as parsed. */
 export type ZoneSettings = z.infer<typeof zoneSchema>
 
+/** The section `zones`. */
 export const zonesSchema = z
   .record(textSchema, zoneSchema)
   .prefault({})

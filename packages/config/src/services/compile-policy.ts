@@ -35,6 +35,7 @@ interface PolicySource {
   readonly databases: readonly Database[] | undefined
 }
 
+/** Compiles the policy of a service, and reports its problems. */
 export function compilePolicy(compilation: Compilation, source: PolicySource): CompiledPolicy {
   const compiled: MutablePolicy = { bias: {}, manualFailback: false, areas: [], namedAreas: [] }
   const path = ['services', source.service, 'policy']
@@ -155,6 +156,7 @@ function refuseUseless(
   }
 }
 
+/** Whether a step draws the addresses of an answer, which ends a policy. */
 export function isDraw(kind: Step['kind']): kind is DrawKind {
   return kind === 'weighted' || kind === 'consistent' || kind === 'round_robin' || kind === 'all'
 }

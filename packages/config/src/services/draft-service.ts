@@ -32,6 +32,7 @@ interface NamedService {
   readonly pools: readonly Pick<DraftPool, 'siteName'>[]
 }
 
+/** Says why a reference names no service, with a hint. */
 export function noService(
   services: readonly NamedService[] | ReadonlyMap<string, NamedService>,
   reference: string,

@@ -2,8 +2,8 @@ import type { Site } from '../configuration.ts'
 import type { ServiceSettings } from '../schema/service.ts'
 
 /**
- * Sites that must not be together in one answer get the same group number, by site index: each site alone, or all sites that
- * share a risk group directly or through others. Undefined if the service does not ask for it.
+ * Groups the sites that must not be together in one answer: each site alone, or all sites that share a risk group directly or through
+ * others. The result gives the group number of a site index, or undefined if the service does not ask for groups.
  */
 export function groupSites(
   distinctBy: ServiceSettings['distinct_by'],

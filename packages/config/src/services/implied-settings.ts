@@ -34,7 +34,7 @@ export interface OrderedTier {
   readonly heaviest: Endpoint
 }
 
-/** Resolvers shuffle an answer, so the weights of such a tier are lost. */
+/** Finds a tier whose weights only order an answer. Resolvers shuffle an answer, so those weights are lost. */
 export function findOrderedTier(service: Service): OrderedTier | undefined {
   const weights = new Set(service.pools.flatMap(({ endpoints }) => endpoints.map(({ weight }) => weight)))
   if (weights.size < 2) return undefined

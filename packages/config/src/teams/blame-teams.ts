@@ -22,8 +22,8 @@ interface NamedEntry {
 }
 
 /**
- * The platform may have records within a grant, and a zone reports a clash of two entries at either of them. This moves such errors
- * to the team's entries with the name that the error states: a team can correct only these, and only these can be left out.
+ * Moves errors of the platform's zones to the team's entries that clash with them. The platform may have records within a grant, and a zone
+ * reports a clash of two entries at either of them. A team can correct only its own, and only those can be left out.
  */
 export function blameTeams(problems: readonly Problem[], teams: readonly ServedTeam[]): readonly Problem[] {
   const isOfPlatform = ({ severity, position }: Problem): boolean =>

@@ -20,6 +20,7 @@ import { refuseOverLimits } from './team-limits.ts'
 
 type Compiled = ReturnType<typeof compileConfiguration>
 
+/** The files of the teams, for one compilation. */
 export interface TeamInputs {
   readonly files: TeamsFiles | undefined
   /** The team whose files are new. A site that does not exist is then a mistake, and not one that the platform has removed. */

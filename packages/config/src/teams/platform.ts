@@ -79,6 +79,7 @@ export class Platform {
   }
 }
 
+/** The keys of a zone that give names to services. */
 export type NameList = 'steer' | 'templates'
 
 function keyOf(list: NameList, text: string, apex: Name): string {

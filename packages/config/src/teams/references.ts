@@ -56,6 +56,7 @@ export interface WrittenEndpoint {
   readonly endpoint: EndpointSettings
 }
 
+/** The endpoints that a service has in its file. */
 export function listEndpoints(name: string, { pools }: ServiceSettings): readonly WrittenEndpoint[] {
   return Object.entries(pools).flatMap(([site, pool]) => {
     if ('service' in pool) return []

@@ -4,7 +4,7 @@ import { escapeOddCharacters } from '@windrose/migrations'
 import type { Configuration } from '../configuration.ts'
 import { buildKey } from '../files/build-key.ts'
 
-/** Texts by relative path. The main file is always `team.yaml`. */
+/** The texts of a team, by relative path. The main file is always `team.yaml`. */
 export type TeamTexts = Readonly<Record<string, string>>
 
 /** What a revision has of one team. */
@@ -17,9 +17,10 @@ export interface TeamFiles {
   readonly isOverruled?: true
 }
 
-/** By team. */
+/** The files of all teams, by team. */
 export type TeamsFiles = Readonly<Record<string, TeamFiles>>
 
+/** The name of the main file of a team. */
 export const TEAM_FILE = 'team.yaml'
 
 /** The name of a team's file in a problem. No path of a revision has this form, and no file is read by it. */

@@ -21,6 +21,7 @@ export function refuseNameSlip(
   if (slip !== undefined) reportMistake(compilation, { ...at, ...slip })
 }
 
+/** Finds the slip in a name that repeats its zone, is several names, or is a URL. */
 export function findNameSlip({ text, name, apex }: WrittenName): { message: string; hint: string } | undefined {
   if (/[,; ]/.test(text) && !text.includes('\\')) {
     return { message: `"${text}" is one name, ${formatName(name)}`, hint: 'give each name an entry of its own' }

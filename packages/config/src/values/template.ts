@@ -5,7 +5,7 @@ import { asciiName } from './ascii-host.ts'
 // The answering threads also match host names, for signed queries, so this function is in an earlier package.
 export { templateOf } from '@windrose/nameserver'
 
-/** Allows host names to get a copy of a service as soon as a source lists endpoints for them. */
+/** A template, which lets host names get a copy of a service as soon as a source lists endpoints for them. */
 export interface Template {
   /** What follows the `*` of the pattern, in lower case: `.apps.example.com`. */
   readonly suffix: string
@@ -15,7 +15,7 @@ export interface Template {
   readonly service: number
 }
 
-/** The hosts of all templates together. Callers share this limit: see `findOveruse`. */
+/** The most hosts of all templates together. Callers share this limit: see `findOveruse`. */
 export const HOSTS_MAX = 10_000
 
 /** A pattern as a name, and its `Template.suffix`; undefined if the text is not a pattern. */

@@ -3,7 +3,7 @@ import { type Compilation, reportOnce } from '../compilation.ts'
 import type { Configuration, Site } from '../configuration.ts'
 import { possibleTiers } from '../services/possible-tiers.ts'
 
-/** Sites at most this many kilometres apart are taken to be in one city. */
+/** The distance in kilometres up to which two sites are taken to be in one city. */
 export const CITY_KM = 50
 
 /** The step of a policy that lets the sites of one city share their clients. */

@@ -38,7 +38,7 @@ function hasIpv6Address({ endpoints, nested }: Pool): boolean {
   return endpoints.some(({ kind }) => kind === 'ipv6') || nested?.service.pools.some(hasIpv6Address) === true
 }
 
-/** A pool that is another service is answered by that service alone. Reports keys that would have to reach into it. */
+/** Reports keys that would have to reach into a pool that is another service. Such a pool is answered by that service alone. */
 export function warnOfNestedKeys(compilation: Compilation, services: readonly Service[]): void {
   for (const { name, pools, steps } of services) {
     const settings = compilation.settings.services[name]

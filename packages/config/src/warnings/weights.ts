@@ -12,7 +12,7 @@ export function warnOfOrderingWeights(compilation: Compilation, services: readon
   }
 }
 
-/** That warning for one service, which may have endpoints of sources. */
+/** The warning of `warnOfOrderingWeights` for one service, which may have endpoints of sources. */
 export function findOrderingWeights(service: Service): { readonly message: string; readonly hint: string } | undefined {
   const ordered = findOrderedTier(service)
   if (ordered === undefined) return undefined

@@ -1,7 +1,7 @@
 /** Where a value is inside a document: keys and positions from the root. */
 export type DocumentPath = readonly (string | number)[]
 
-/** `services.web.pools.fra[1]`; a key that is not a plain word stands in brackets: `zones["example.com"]`. */
+/** Formats a path as `services.web.pools.fra[1]`. A key that is not a plain word stands in brackets: `zones["example.com"]`. */
 export function formatPath(path: DocumentPath): string {
   let text = ''
   for (const segment of path) {

@@ -47,6 +47,7 @@ export function pairAt(map: YAMLMap, key: string, targets: AliasTargets, known: 
 /** Most mappings are small, and their cached entries would take more memory than they do. */
 const UNCACHED_MAX = 16
 
+/** The key of an entry as text; empty if it is no scalar. */
 export function keyText({ key }: Pair): string {
   return isScalar(key) ? String(key.value) : ''
 }

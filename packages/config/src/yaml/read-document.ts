@@ -13,7 +13,7 @@ import type { SourceDocument } from './source-document.ts'
 import { lineAt, positionAt, type SourceText, sourceText } from './source-text.ts'
 import { type NodeFault, yamlValue } from './value.ts'
 
-/** `document` is missing if the text has no usable value. */
+/** The result of reading YAML. `document` is missing if the text has no usable value. */
 export interface ReadDocument {
   readonly document?: SourceDocument
   readonly problems: readonly Problem[]

@@ -1,6 +1,6 @@
 /**
- * Values that last at least until the running task of the thread ends, and then while something else holds them. So a
- * thread at rest has none of a user's files.
+ * A cache whose values last at least until the running task of the thread ends, and then while something else holds them. So a thread at
+ * rest has none of a user's files.
  */
 export class RecentValues<Value extends object> {
   readonly #values = new Map<string, WeakRef<Value>>()

@@ -8,6 +8,7 @@ export interface SourceText {
   readonly lineStarts: readonly number[]
 }
 
+/** Finds the starts of the lines of a text. */
 export function sourceText(file: string, text: string): SourceText {
   const lineStarts = [0]
   for (let at = text.indexOf('\n'); at !== -1; at = text.indexOf('\n', at + 1)) lineStarts.push(at + 1)

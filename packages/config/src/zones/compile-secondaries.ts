@@ -17,7 +17,7 @@ export interface Secondaries {
   readonly notify: readonly SocketAddress[]
 }
 
-/** Undefined if the zone has no secondaries. */
+/** Compiles the secondaries of a zone; undefined if it has none. */
 export function compileSecondaries(
   compilation: Compilation,
   path: DocumentPath,

@@ -35,6 +35,7 @@ export interface ZoneInputs extends Required<Omit<ZoneSource, 'key'>> {
   }
 }
 
+/** A compiled zone, or the problems that prevent it. */
 export interface LoadedZone {
   /** Undefined after an error. */
   readonly zone?: Zone

@@ -14,7 +14,7 @@ import type { Secondaries } from './compile-secondaries.ts'
 
 /** A zone with its signing keys and its secondaries. */
 export interface ConfiguredZone extends Zone {
-  /** It is to be signed. Away from the servers, its keys may be missing. */
+  /** Whether it is to be signed. Away from the servers, its keys may be missing. */
   readonly hasDnssec?: true
   readonly signing?: Signed
   readonly secondaries?: Secondaries
@@ -90,11 +90,12 @@ function readKeys(
   return keys
 }
 
-/** Resolvers cache all keys for DNSKEY_TTL at most, because a rollover waits only that long. */
+/** Limits the TTL of a DNSKEY record. Resolvers may cache keys for DNSKEY_TTL at most, because a rollover waits only that long. */
 export function withKeyTtl(record: FileRr): FileRr {
   return record.rtype === Rtype.DNSKEY ? { ...record, ttl: Math.min(record.ttl, DNSKEY_TTL) } : record
 }
 
+/** Whether a record is a DNSKEY, CDS or CDNSKEY. */
 export function isKeyRecord({ rtype }: Rr): boolean {
   return rtype === Rtype.DNSKEY || rtype === Rtype.CDS || rtype === Rtype.CDNSKEY
 }

@@ -19,7 +19,7 @@ export async function awaitServers<T extends Instruction>(
   return listServers({ fleet, id }, set, hasIt)
 }
 
-/** The same without waiting. */
+/** Like `awaitServers`, without waiting. */
 export function listServers<T extends Instruction>(
   { fleet, id }: Pick<Server, 'fleet' | 'id'>,
   set: FleetSet<T>,

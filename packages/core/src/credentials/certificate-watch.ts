@@ -15,11 +15,13 @@ export interface CertificateFile {
   readonly text?: string
 }
 
+/** When a certificate ends, and where it was found. */
 export interface CertificateEnd extends CredentialEnd {
   /** Undefined if a store has presented it. */
   readonly file?: string | undefined
 }
 
+/** The certificates that one scan has found. */
 export interface CertificateScan {
   /** A certificate is listed once for each use. */
   readonly ends: readonly CertificateEnd[]
@@ -29,6 +31,7 @@ export interface CertificateScan {
 /** How often servers and agents scan, so that a renewal soon ends its note. */
 export const SCAN_MS = 10_000
 
+/** The files with the authorities and client certificates of the stores. */
 export function filesOfStores(stores: readonly StoreAccess[]): readonly CertificateFile[] {
   return [
     ...filesFor(
@@ -42,7 +45,7 @@ export function filesOfStores(stores: readonly StoreAccess[]): readonly Certific
   ]
 }
 
-/** Only client certificates: the probes watch the authorities of endpoints. */
+/** The files with the client certificates of checks. Their authorities are left out, because the probes watch those. */
 export function filesOfChecks(checks: readonly Check[]): readonly CertificateFile[] {
   const settings = checks as readonly { readonly certFile?: string; readonly tls?: TlsOptions }[]
   return filesFor(
@@ -51,6 +54,7 @@ export function filesOfChecks(checks: readonly Check[]): readonly CertificateFil
   )
 }
 
+/** Some certificate files with one use, each once. */
 export function filesFor(
   use: CertificateFile['use'],
   files: readonly (string | undefined)[],

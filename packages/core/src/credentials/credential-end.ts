@@ -22,12 +22,15 @@ const MARGIN_MAX_MS = 30 * DAY_MS
 /** A shorter token was made for one task, and is meant to end. */
 const TOKEN_LIFE_MIN_MS = 7 * DAY_MS
 
-/** Programs renew when a third or a fifth of the lifetime is left. At a sixth, the renewal is overdue. */
+/**
+ * When a credential is due and when it ends. Programs renew when a third or a fifth of the lifetime is left. At a sixth, the renewal is
+ * overdue.
+ */
 export function termOf(startsAt: number, endsAt: number): Pick<CredentialEnd, 'dueAt' | 'endsAt'> {
   return { dueAt: endsAt - Math.min(MARGIN_MAX_MS, (endsAt - startsAt) / 6), endsAt }
 }
 
-/** A token without a known start counts as a long one: a needless ticket costs less than a missed one. */
+/** The ends of the tokens that expire. One without a known start counts as a long one: a needless ticket costs less than a missed one. */
 export function listTokenEnds(tokens: readonly KeptToken[]): readonly CredentialEnd[] {
   return tokens.flatMap(({ name, team, issued, expires }) => {
     if (expires === undefined) return []
@@ -73,7 +76,7 @@ export class EndList {
 
 const SERIES_MAX = 1000
 
-/** For servers, and for agents that run without a server. */
+/** The metrics of credentials, for servers and for agents that run without a server. */
 export const END_METRICS: readonly Metric<{ readonly ends: EndList }>[] = [
   {
     name: 'windrose_credential_expiry_timestamp_seconds',

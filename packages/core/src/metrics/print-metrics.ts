@@ -15,6 +15,7 @@ export interface MetricFamily {
   readonly isPerEndpoint?: boolean
 }
 
+/** One value of a metric, with its labels. */
 export interface MetricSample {
   /** The suffix of the name, for samples of a histogram. */
   readonly suffix?: '_bucket' | '_sum' | '_count'
@@ -23,8 +24,8 @@ export interface MetricSample {
 }
 
 /**
- * Prints metrics in the text format of Prometheus, version 0.0.4. A metric without samples is left out. Other work runs between
- * the pieces: half a million samples take a second.
+ * Writes metrics in the text format of Prometheus, version 0.0.4. A metric without samples is left out. Other work runs between the pieces:
+ * half a million samples take a second.
  */
 export async function* streamMetrics(
   families: readonly MetricFamily[],

@@ -1,7 +1,7 @@
 import type { Store } from '@windrose/store'
 import type { Metric } from './metric.ts'
 
-/** For servers and for agents that run without a server. */
+/** The metric of the connection to each store, for servers and for agents that run without a server. */
 export const STORE_UP: Metric<{ readonly stores: readonly Pick<Store, 'label' | 'link'>[] }> = {
   name: 'windrose_store_up',
   type: 'gauge',

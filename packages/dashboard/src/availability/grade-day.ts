@@ -10,7 +10,10 @@ export const GRADES = {
   none: 'no data',
 } as const
 
-/** Neither the last resort nor an announced outage hides failed requests. `known` is the share of the day so far that has data. */
+/**
+ * Grades a day for its bar. Neither the last resort nor an announced outage hides failed requests. `known` is the share of the day so far
+ * that has data.
+ */
 export function gradeDay(day: AvailabilityFiguresBody): {
   readonly grade: keyof typeof GRADES
   readonly known: number

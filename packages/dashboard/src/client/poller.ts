@@ -9,7 +9,7 @@ export interface Poller {
   readonly stop: () => void
 }
 
-/** After an error for which `mayRetry` returns true, the poller tries again after five seconds. */
+/** Creates a poller for one request. After an error for which `mayRetry` returns true, the poller tries again after five seconds. */
 export function createPoller<Body>(
   request: (signal: AbortSignal) => Promise<Body>,
   onResponse: (body: Body) => void,

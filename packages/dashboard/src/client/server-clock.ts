@@ -1,6 +1,6 @@
 let aheadMs = 0
 
-/** Called with the time of each status, in ISO 8601. */
+/** Sets the server's time. Call it with that of each status, in ISO 8601. */
 export function setServerClock(now: string): void {
   aheadMs = Date.parse(now) - Date.now()
 }

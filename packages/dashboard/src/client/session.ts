@@ -28,7 +28,7 @@ export interface Session {
 const REFRESH_MS = 5000
 const NOBODY: SessionBody = { user: null, role: null, by: null }
 
-/** Used once, for the whole page; components use `useSession`. */
+/** Keeps the session of the whole page. It is used once; components use `useSession`. */
 export function useOwnSession(): Session {
   const [{ known, ended }, setUser] = useState<Pick<Session, 'known' | 'ended'>>({ known: undefined, ended: null })
   const [waiting, setWaiting] = useState<Session['waiting']>()
@@ -99,8 +99,10 @@ async function askWhoIsIt(signal: AbortSignal): Promise<SessionBody> {
   }
 }
 
+/** Gives components the session of the page. */
 export const SessionContext: Context<Session | undefined> = createContext<Session | undefined>(undefined)
 
+/** The session of the page. */
 export function useSession(): Session {
   return useContext(SessionContext)!
 }

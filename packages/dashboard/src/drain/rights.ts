@@ -14,10 +14,12 @@ export interface Rights {
   readonly mayEnd: (override: OverrideBody) => boolean
 }
 
+/** The overrides that the page offers to its present user. */
 export function useRights(status: Pick<StatusBody, 'services'>): Rights {
   return findRights(status, useSession().known)
 }
 
+/** The overrides that the page offers to the user of a session. */
 export function findRights({ services }: Pick<StatusBody, 'services'>, session: SessionBody | undefined): Rights {
   const { operates: teams, sites, services: named } = session ?? {}
   const isOwn = (team = ''): boolean => teams?.includes(team) ?? true

@@ -1,7 +1,7 @@
 import type { SiteBody } from '@windrose/api'
 import { shownCounts } from '@windrose/messages'
 
-/** With more sites than this, each is shown on a single line. */
+/** The number of sites above which each is shown on a single line. */
 export const MANY_SITES = 8
 
 /**

@@ -7,6 +7,7 @@ export interface MapSpot {
   readonly isUrgent?: boolean
 }
 
+/** The side of a site's dot on which its name stands. */
 export type LabelSide = 'right' | 'left' | 'above' | 'below'
 
 interface Box {

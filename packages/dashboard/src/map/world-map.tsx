@@ -31,6 +31,7 @@ interface Frame {
   readonly height: number
 }
 
+/** The width of the map, in its own units. */
 export const WIDTH = 960
 /** The approximate width of the map on the page, as in the style sheet. */
 const pixels = (): number => (matchMedia('(max-width: 700px)').matches ? 366 : 760)
@@ -73,6 +74,7 @@ interface SpotOfSite extends MapSpot {
   readonly site: SiteBody
 }
 
+/** The place of a site on the map; an empty list if it has no coordinates. */
 export function spotOf(site: SiteBody): SpotOfSite | readonly [] {
   const { name, latitude, longitude } = site
   if (latitude === null || longitude === null) return []

@@ -23,7 +23,7 @@ export interface ServiceGroup extends Situation {
   readonly endpoints: Record<'up' | 'passive' | 'down' | 'total', number>
 }
 
-/** The worst first. */
+/** The states of a service, the worst first. */
 export const STATES = [
   'Users may get errors',
   'A site is out of service',
@@ -31,7 +31,7 @@ export const STATES = [
   'Healthy',
 ] as const
 
-/** Up to this many services have a row each. */
+/** The number of services up to which each has a row of its own. */
 export const FEW_SERVICES = 8
 
 /** The rows of the table of services, the worst first. */

@@ -2,7 +2,7 @@ import type { ServicesBody, StatusBody } from '@windrose/api'
 
 type Listed = Pick<ServicesBody['services'][number], 'service' | 'sites'>
 
-/** A flapping pool has endpoints that are up, but it serves only clients without a better site. The others are marked as avoided. */
+/** Marks the pools that flap as avoided. Such a pool has endpoints that are up, but it serves only clients without a better site. */
 export function markAvoided<One extends Listed>(
   listed: readonly One[],
   { incidents, drainObstacles = [] }: Pick<StatusBody, 'incidents' | 'drainObstacles'>,

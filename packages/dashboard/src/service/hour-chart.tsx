@@ -6,6 +6,7 @@ import { rateTicks } from '../traffic/stack-rates.ts'
 import { spreadLabels } from './spread-labels.ts'
 import { MINUTES, traceLine } from './trace-line.ts'
 
+/** One line of an `HourChart`. */
 export interface ChartLine {
   readonly name: string
   readonly colour: string | undefined
@@ -88,7 +89,7 @@ export function HourChart({ title, note, empty, lines: all, print, least = 0, no
   )
 }
 
-/** `4,220`, `0.25` */
+/** Formats a rate with three significant digits: `4,220`, `0.25`. */
 export function describeRate(rate: number): string {
   return rate.toLocaleString('en', { maximumSignificantDigits: 3 })
 }

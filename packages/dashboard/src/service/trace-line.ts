@@ -1,3 +1,4 @@
+/** The minutes that a chart shows. */
 export const MINUTES = 60
 
 /** The SVG path of the last minutes of an hour, in a box that is 100 high. A minute without data is a gap, and a lone one is a dot. */

@@ -30,6 +30,7 @@ export interface Change {
   readonly series?: string
 }
 
+/** The events from which the timeline is made. */
 export interface Happened {
   readonly transitions: readonly TransitionBody[]
   readonly actions: AuditBody['actions']
@@ -167,7 +168,7 @@ function describeIncident(incident: IncidentBody, actions: Happened['actions'], 
   ]
 }
 
-/** `recovered`, or what has happened instead. */
+/** Formats the end of an incident: `recovered`, or what has happened instead. */
 export function recovery(incident: IncidentBody): string {
   if (incident.isEndUnknown) return incidentEnd(incident)
   return incident.services.some(({ endedAs }) => endedAs !== undefined) ? incidentEnd(incident) : 'recovered'

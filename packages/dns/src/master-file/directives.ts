@@ -36,7 +36,7 @@ export function readDefaultTtl(reading: Reading, open: OpenFile, entry: Entry): 
   } else reading.defaultTtl = boundTtl(reading, open, word, seconds)
 }
 
-/** RFC 2181 section 8: a TTL of 2^31 seconds or more counts as 0. */
+/** Returns a TTL, or 0 with a warning if it is 2^31 seconds or more (RFC 2181 section 8). */
 export function boundTtl(reading: Reading, open: OpenFile, word: Word, seconds: number): number {
   if (seconds <= TTL_MAX) return seconds
   addWarning(reading, open, word, { message: `the TTL ${word.text} is above 2^31 - 1 seconds and counts as 0` })

@@ -3,7 +3,7 @@ import type { Word } from '../rdata/words.ts'
 
 /** One entry of a master file: a record or a directive, on one line or on several within parentheses. */
 export interface Entry {
-  /** Never empty. */
+  /** Its words; never empty. */
   readonly words: readonly Word[]
   /** The line starts with a blank: the record has the same owner as the last one. */
   readonly isIndented: boolean
@@ -47,7 +47,10 @@ export class EntryReader {
   /** Offset after its last line. */
   end = 0
 
-  /** `shortcut` is offered each line that begins an entry. If it has read the line, it returns the start of the next one, or else -1. */
+  /**
+   * Starts at the beginning of a text. `shortcut` is offered each line that begins an entry. If it has read the line, it returns the start
+   * of the next one, or else -1.
+   */
   constructor(text: string, shortcut?: { read(start: number, line: number): number }) {
     this.#text = text
     this.#shortcut = shortcut
@@ -146,8 +149,8 @@ export class EntryReader {
   }
 
   /**
-   * An open parenthesis would swallow the rest of the file. Reading continues at the next line that is not indented, which is
-   * probably the next record, so that its mistakes are found as well.
+   * Ends an entry whose parenthesis is never closed, and would swallow the rest of the file. Reading continues at the next line that is not
+   * indented, which is probably the next record, so that its mistakes are found as well.
    */
   #giveUpParenthesis(when: string): void {
     const open = this.#open!
@@ -201,7 +204,10 @@ function isBlank(character: string): boolean {
   return character === ' ' || character === '\t' || character === '\r'
 }
 
-/** A directive starts in the first column. In a name, an initial dollar sign is escaped with a backslash. */
+/**
+ * Whether an entry is a directive, which starts with `$` in the first column. In a name, an initial dollar sign is escaped with a
+ * backslash.
+ */
 export function isDirective(entry: Entry): boolean {
   return !entry.isIndented && !entry.words[0]!.quoted && entry.words[0]!.text.startsWith('$')
 }

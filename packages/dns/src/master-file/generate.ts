@@ -66,8 +66,8 @@ function countFile(reading: Reading, open: OpenFile): void {
 
 const EXAMPLE = 'such as $GENERATE 1-9 host-$ A 192.0.2.$'
 /**
- * A few lines must not fill the memory: one line makes at most as many names as a /16 has addresses, all lines together sixteen
- * times that.
+ * The most records of one $GENERATE: as many as a /16 has addresses. All lines together may make sixteen times that, so a few lines cannot
+ * fill the memory.
  */
 const RECORDS_MAX = 65_536
 const GENERATED_MAX = 16 * RECORDS_MAX
@@ -84,7 +84,10 @@ function readRange(text: string): { start: number; stop: number; step: number; r
   return { start, stop, step, records: Math.floor((stop - start) / step) + 1 }
 }
 
-/** BIND takes quoted data as one word and parses it after the replacement, so people write `MX "10 host-$"`. */
+/**
+ * Splits quoted data into its words. BIND takes quoted data as one word and parses it after the replacement, so people write `MX "10
+ * host-$"`.
+ */
 function withoutQuotes(words: readonly Word[]): readonly Word[] {
   const last = words.at(-1)!
   const type = words.at(-2)

@@ -13,7 +13,7 @@ export class PlainRecords {
   readonly #reading: Reading
   readonly #open: OpenFile
   readonly #text: string
-  /** They take turns, so that the last owner outlives a line that turns out not to be plain. */
+  /** Two readers for owners. They take turns, so that the last owner outlives a line that turns out not to be plain. */
   #owner = new PlainName()
   #lastOwner = new PlainName()
   readonly #target = new PlainName()
@@ -88,7 +88,7 @@ export class PlainRecords {
     return address?.length === 16 ? address : undefined
   }
 
-  /** -1 if there is no digit. */
+  /** Reads a decimal number; -1 if there is no digit. */
   #number(): number {
     let value = -1
     for (let code = this.#code(this.#at); code >= ZERO && code <= NINE; code = this.#code(++this.#at)) {
@@ -106,7 +106,7 @@ export class PlainRecords {
     return this.#skipBlanks() ? packed : -1
   }
 
-  /** Returns whether there were any. */
+  /** Skips blanks, and returns whether there were any. */
   #skipBlanks(): boolean {
     const start = this.#at
     while (this.#code(this.#at) === SPACE || this.#code(this.#at) === TAB) this.#at++
@@ -121,7 +121,7 @@ export class PlainRecords {
     return this.#at >= 0 && this.#code(this.#at++) === LF
   }
 
-  /** 0 past the end, where `charCodeAt` would make V8 drop the compiled code. */
+  /** The character code at an offset; 0 past the end, where `charCodeAt` would make V8 drop the compiled code. */
   #code(at: number): number {
     return at < this.#text.length ? this.#text.charCodeAt(at) : 0
   }
@@ -149,10 +149,10 @@ class PlainName {
   end = 0
   hasDots = false
   readonly #octets = new Uint8Array(NAME_OCTETS_MAX + 1)
-  /** The first octets, by their number. */
+  /** Views of the first octets of the name, by their length. */
   readonly #views: Name[] = []
 
-  /** Undefined if the word at `start` is anything else, or may lack its final dot. */
+  /** Reads the name at `start`. Undefined if the word at `start` is anything else, or may lack its final dot. */
   read(text: string, start: number, origin: Name): Name | undefined {
     const octets = this.#octets
     let length = 1

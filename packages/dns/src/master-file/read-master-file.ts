@@ -50,26 +50,27 @@ export function copyRecord(record: FileRr): FileRr {
   return { ...record, owner: record.owner.slice(), rdata: record.rdata.slice() }
 }
 
+/** A master file to read, with what its directives need. */
 export interface MasterFileSource {
-  /** Used in messages, and by `include` to resolve paths. */
+  /** The name of the file, for messages, and for `include` to resolve paths. */
   readonly file: string
   readonly text: string
   /** The origin of names without a final dot, until $ORIGIN changes it: the zone's apex. */
   readonly origin: Name
   readonly include?: Include
-  /** Without it, names outside ASCII have the octets of the file. */
+  /** Converts a name outside ASCII. Without it, such names have the octets of the file. */
   readonly toAscii?: ToAscii
-  /** With it, $GENERATE makes no records, and only reports how many it would make. */
+  /** Gets the number of records that $GENERATE would make. With it, $GENERATE makes none. */
   readonly countGenerated?: (records: number) => void
 }
 
-/** It holds one record at a time. Clearing a new one takes longer than reading a small zone. */
+/** The buffer for the rdata of one record at a time. Clearing a new one takes longer than reading a small zone. */
 const SCRATCH = new Uint8Array(RDATA_OCTETS_MAX)
 
 /** Files may include files to this depth. */
 const INCLUDE_DEPTH_MAX = 16
 
-/** As in BIND, an included file continues the last owner of the file that includes it. */
+/** Starts to read a file. As in BIND, an included file continues the last owner of the file that includes it. */
 function openFile({ file, text }: Pick<OpenFile, 'file' | 'text'>, origin: Name, from?: OpenFile): OpenFile {
   const { chain = [], owner, isOwnerLost = false } = from ?? {}
   return { file, text, chain: [...chain, file], origin, owner, isOwnerLost }
@@ -95,7 +96,7 @@ function readDirective(reading: Reading, open: OpenFile, entry: Entry): void {
   read(reading, open, entry)
 }
 
-/** The including file keeps its origin and owner (RFC 1035 section 5.1). */
+/** Reads the file of an $INCLUDE. The including file keeps its origin and owner (RFC 1035 section 5.1). */
 function includeFile(reading: Reading, open: OpenFile, entry: Entry): void {
   const request = readInclude(reading, open, entry)
   if (request === undefined) return
@@ -121,7 +122,7 @@ const DIRECTIVES: Readonly<Record<string, (reading: Reading, open: OpenFile, ent
   $DATE: readDate,
 }
 
-/** Cloudflare exports a legal file that means something else. One warning says so, not one for each record. */
+/** Warns once if the file is an export of Cloudflare, which is legal but means something else. */
 function warnOfExport(reading: Reading, open: OpenFile): void {
   if (!/^;; purposes ONLY and MUST be edited/m.test(open.text.slice(0, 1000))) return
   const automatic = /^\S+\s+1\s+IN\s/m.exec(open.text)

@@ -34,7 +34,7 @@ export interface OpenFile {
   origin: Name
   /** The last owner; undefined before the first. */
   owner: Name | undefined
-  /** The last owner was invalid: records without an owner of their own are checked but not kept. */
+  /** Whether the last owner was invalid: records without an owner of their own are then checked but not kept. */
   isOwnerLost: boolean
   /** Whether `generated` has the records of this file. */
   isCounted?: boolean
@@ -47,10 +47,12 @@ export interface Spot {
   readonly column: number
 }
 
+/** Reports an error at a position in the open file. */
 export function addError(reading: Reading, open: OpenFile, spot: Spot, text: { message: string; hint?: string }): void {
   reading.problems.push(problemAt('error', open, spot, text))
 }
 
+/** Reports a warning at a position in the open file. */
 export function addWarning(
   reading: Reading,
   open: OpenFile,

@@ -113,7 +113,7 @@ function readHead(reading: Reading, open: OpenFile, entry: Entry): Head | undefi
   return undefined
 }
 
-/** Without NONE and ANY: zones cannot have these classes, and ANY is also a type. */
+/** Whether a word names a class. NONE and ANY do not count: zones cannot have these classes, and ANY is also a type. */
 function isClassWord(text: string): boolean {
   return /^(?:IN|CH|HS|CLASS[0-9]+)$/i.test(text) && rclassOf(text) !== undefined
 }

@@ -49,7 +49,7 @@ function addToRrset(rrset: Rrset, rr: FileRr, problems: Problem[]): void {
   rrset.ttl = least
 }
 
-/** RRSIG records belong to the RRset that they cover (RFC 4034 section 3). */
+/** A key that is equal for the records of one RRset. RRSIG records belong to the RRset that they cover (RFC 4034 section 3). */
 function rrsetKey(rr: FileRr): string {
   const covered = rr.rtype === Rtype.RRSIG ? rr.rdata.subarray(0, 2).join('.') : ''
   return `${rr.rtype} ${covered} ${nameKey(rr.owner)}`

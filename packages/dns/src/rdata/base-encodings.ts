@@ -35,7 +35,7 @@ export function readBase32Hex(text: string): Uint8Array | undefined {
   return formatBase32Hex(octets) === text.toUpperCase() ? octets : undefined
 }
 
-/** Prints octets in the same form. */
+/** Formats octets in base 32 with the extended hexadecimal alphabet, without padding. */
 export function formatBase32Hex(octets: Uint8Array): string {
   let text = ''
   for (let bit = 0; bit < octets.length * 8; bit += 5) {

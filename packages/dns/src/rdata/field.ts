@@ -6,8 +6,7 @@ import type { Words } from './words.ts'
 export type NameCase = 'kept' | 'folded'
 
 /**
- * One field of rdata. A record type is a list of fields (see layouts.ts), so the fields define how a type is parsed, read and
- * printed.
+ * One field of rdata. A record type is a list of fields (see layouts.ts), so the fields define how a type is parsed, read and formatted.
  */
 export interface Field {
   /** Whether the field may have no words, as the last one of its type. */
@@ -16,7 +15,7 @@ export interface Field {
   parse(reader: Reader, writer: Writer, nameCase: NameCase): void
   /** Reads the field from presentation format to wire format; refuses an invalid word. */
   read(words: Words, writer: Writer): void
-  /** Prints the field from uncompressed wire format in presentation format; '' if that is not possible. */
+  /** Formats the field from uncompressed wire format in presentation format; '' if that is not possible. */
   print(reader: Reader): string
 }
 

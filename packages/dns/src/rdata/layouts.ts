@@ -47,7 +47,7 @@ const rrsig: readonly Field[] = [
 const nsec3: readonly Field[] = [nsec3Hash, u8('flags'), u16('iterations'), salt]
 const tlsa: readonly Field[] = [u8('usage'), u8('selector'), u8('matching type'), hex('certificate data')]
 const svcb: readonly Field[] = [u16('priority'), plainName, svcParams]
-/** Empty, or a substitution expression of RFC 3402 section 3.2. */
+/** The regular expression of NAPTR: empty, or a substitution expression of RFC 3402 section 3.2. */
 const regexp: Field = matching(
   'regular expression',
   string,

@@ -35,12 +35,12 @@ export const location: Field = {
   },
 }
 
-/** Angles are in thousandths of a second of arc, with 0 degrees at 2^31. */
+/** The value of 0 degrees. Angles are in thousandths of a second of arc, counted from 2^31. */
 const EQUATOR = 0x80000000
-/** Altitudes are in centimetres, with the WGS 84 reference spheroid at 100,000 m. */
+/** The value of the WGS 84 reference spheroid. Altitudes are in centimetres, counted from 100,000 m below it. */
 const SEA_LEVEL = 10_000_000
 
-/** Sizes are a decimal digit and a power of ten, in centimetres. */
+/** Parses a size, which is a decimal digit and a power of ten, in centimetres. */
 function parseSize(reader: Reader): number {
   const octet = reader.u8()
   if (octet >> 4 > 9 || (octet & 15) > 9) reader.fail()

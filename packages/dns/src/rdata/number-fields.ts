@@ -3,7 +3,7 @@ import { formatRtype, rtypeOf } from '../rtype.ts'
 import type { Field } from './field.ts'
 import type { Word } from './words.ts'
 
-/** Numbers of 8, 16 and 32 bits in decimal. `what` names the field in messages. */
+/** A number of 8 bits in decimal. `what` names the field in messages. */
 export function u8(what: string): Field {
   return {
     parse: (reader, writer) => writer.u8(reader.u8()),
@@ -12,6 +12,7 @@ export function u8(what: string): Field {
   }
 }
 
+/** A number of 16 bits in decimal. */
 export function u16(what: string): Field {
   return {
     parse: (reader, writer) => writer.u16(reader.u16()),
@@ -20,6 +21,7 @@ export function u16(what: string): Field {
   }
 }
 
+/** A number of 32 bits in decimal. */
 export function u32(what: string): Field {
   return {
     parse: (reader, writer) => writer.u32(reader.u32()),
@@ -128,7 +130,7 @@ export const keyFlags: Field = {
   },
 }
 
-/** NaN for an unknown name. */
+/** The value of a named key flag; NaN for an unknown name. */
 function keyFlag(name: string): number {
   const signatory = /^SIG([0-9]|1[0-5])$/.exec(name)?.[1]
   return signatory === undefined ? (KEY_FLAGS.get(name) ?? Number.NaN) : Number(signatory)

@@ -25,7 +25,7 @@ export function optional(some: Field): Field {
   }
 }
 
-/** base64 with `-` for no octets: the data of DOA. */
+/** The data of DOA: base 64, or `-` for no octets. */
 export const base64OrDash: Field = restField('data', 'base 64 with its padding, or -', {
   decode: (text) => (text === '-' ? new Uint8Array(0) : readBase64(text)),
   print: (octets) => octets.toBase64() || '-',

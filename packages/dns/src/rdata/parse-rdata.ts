@@ -5,7 +5,7 @@ import type { NameCase } from './field.ts'
 import { layoutOf } from './layouts.ts'
 import { name } from './name-fields.ts'
 
-/** RDLENGTH has 16 bits. */
+/** The longest rdata. RDLENGTH has 16 bits. */
 export const RDATA_OCTETS_MAX = 0xffff
 
 /**

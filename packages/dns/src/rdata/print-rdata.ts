@@ -4,8 +4,8 @@ import { layoutOf } from './layouts.ts'
 import { isRdata } from './parse-rdata.ts'
 
 /**
- * Prints rdata in presentation format. Rdata of an unknown type, and rdata that `readRdata` would refuse in its own format, are
- * printed as in RFC 3597 section 5: `\# 4 0A000001`.
+ * Formats rdata in presentation format. Rdata of an unknown type, and rdata that `readRdata` would refuse in its own format, are written as
+ * in RFC 3597 section 5: `\# 4 0A000001`.
  */
 export function formatRdata(rtype: number, rdata: Uint8Array): string {
   const fields = layoutOf(rtype)

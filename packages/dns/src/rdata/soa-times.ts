@@ -10,7 +10,7 @@ export interface SoaTimes {
 
 type Numbers = [serial: number, refresh: number, retry: number, expire: number]
 
-/** The five numbers are the last 20 octets of the rdata. In a dynamic update the rdata may be empty: then they are 0. */
+/** Reads the numbers of an SOA, which are the last 20 octets of its rdata. In a dynamic update the rdata may be empty: then they are 0. */
 export function readSoa({ rdata }: Rr): SoaTimes {
   const numbers = new DataView(Uint8Array.from([...new Uint8Array(20), ...rdata.slice(-20)].slice(-20)).buffer)
   const [serial, refresh, retry, expire] = [0, 4, 8, 12].map((at) => numbers.getUint32(at)) as Numbers
@@ -25,7 +25,7 @@ export function readSoaTimes(text: string): SoaTimes | undefined {
   return { serial, refresh, retry, expire }
 }
 
-/** Serial numbers wrap around: RFC 1982 3.2. */
+/** Whether a serial is later than another. Serial numbers wrap around (RFC 1982 3.2). */
 export function isNewer(one: number, other: number): boolean {
   return one !== other && (one - other) >>> 0 < 0x80000000
 }

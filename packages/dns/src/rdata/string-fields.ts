@@ -63,7 +63,10 @@ export function longString(what: string): Field {
   }
 }
 
-/** Without quotes, blanks are lost and a semicolon ends the text: an SPF or DMARC record then says something else. */
+/**
+ * Warns of a text without quotes. Without quotes, blanks are lost and a semicolon ends the text: an SPF or DMARC record then says something
+ * else.
+ */
 function warnOfMissingQuotes(words: Words, written: readonly Word[]): void {
   const bare = written.filter(({ quoted }) => !quoted)
   const [first] = bare

@@ -2,13 +2,13 @@ import { formatAddress, readAddress } from '@windrose/ip'
 import { formatQuoted } from '../character-string.ts'
 import { readBase64 } from './base-encodings.ts'
 
-/** How to read the value of a SvcParamKey from the octets of its text, how to print it, and whether it is well formed. */
+/** How to read the value of a SvcParamKey from the octets of its text, how to format it, and whether it is well formed. */
 export interface SvcParamForm {
   readonly key: number
   readonly mnemonic: string
   /** The value in wire format; a string if it is invalid: the problem. */
   read(text: readonly number[]): Uint8Array | string
-  /** Undefined if `read` would refuse the text. */
+  /** Formats a value; undefined if `read` would refuse the text. */
   print(value: Uint8Array): string | undefined
   isWellFormed(value: Uint8Array): boolean
 }
@@ -42,6 +42,7 @@ export function formatSvcParamKey(key: number): string {
   return formOf(key)?.mnemonic ?? `key${key}`
 }
 
+/** The form of a key's values; undefined for an unknown key. */
 export function formOf(key: number): SvcParamForm | undefined {
   return SVC_PARAM_FORMS.find((form) => form.key === key)
 }

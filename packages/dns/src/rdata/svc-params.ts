@@ -77,7 +77,10 @@ function readParam(words: Words, values: Map<number, Uint8Array>): void {
   }
 }
 
-/** A known key that is written by number takes its value as plain octets, so the value is checked like a received one. */
+/**
+ * Reads the value of a parameter. A known key that is written by number takes its value as plain octets, so the value is checked like a
+ * received one.
+ */
 function readValue(key: number, mnemonic: string, text: readonly number[]): Uint8Array | string {
   const form = formOf(key)
   const value = form === undefined || form.mnemonic !== mnemonic.toLowerCase() ? Uint8Array.from(text) : form.read(text)
@@ -85,7 +88,7 @@ function readValue(key: number, mnemonic: string, text: readonly number[]): Uint
   return form?.isWellFormed(value) === false ? 'the value is missing or malformed' : value
 }
 
-/** RFC 9460 section 8: every key listed in `mandatory` must be present. */
+/** The first key that `mandatory` lists, but that is missing. RFC 9460 section 8 forbids that. */
 function missingMandatory(values: ReadonlyMap<number, Uint8Array>): number | undefined {
   const value = values.get(SvcParamKey.MANDATORY)
   return value === undefined ? undefined : mandatoryKeys(value).find((key) => !values.has(key))

@@ -9,13 +9,14 @@ export interface WordForm {
   readonly expected: string
   /** Reads the octets from the wire, including a length if the field has one. */
   take(reader: Reader): Uint8Array
-  /** Undefined for an invalid word. */
+  /** Converts the word to octets; undefined if it is invalid. */
   read(text: string): Uint8Array | undefined
   print(octets: Uint8Array): string
   /** A hint for an invalid word: what may have been meant. */
   hint?(text: string): string | undefined
 }
 
+/** Makes a field that is one word in a master file. */
 export function wordField(form: WordForm): Field {
   return {
     parse: (reader, writer) => {
@@ -38,6 +39,7 @@ export function takeCounted(reader: Reader): Uint8Array {
   return counted(reader.take(reader.u8()))
 }
 
+/** The octets with their length in front. */
 export function counted(octets: Uint8Array): Uint8Array {
   return Uint8Array.of(octets.length, ...octets)
 }

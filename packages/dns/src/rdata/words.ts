@@ -4,10 +4,10 @@ import type { Name } from '../name.ts'
 export interface Word {
   readonly text: string
   readonly quoted: boolean
-  /** From 1. */
+  /** The line of the word, from 1. */
   readonly line: number
   readonly column: number
-  /** A semicolon follows without a blank. */
+  /** Set if a semicolon follows without a blank. */
   readonly touchesComment?: true
 }
 

@@ -59,7 +59,7 @@ export async function admitAlerts(
 
 type Refused = Omit<RefusedAlerts, 'alerts'> & Pick<TargetAlerts, 'alerts'>
 
-/** Every server finds the same key. Saved drains have it, so the text must not change. */
+/** The key of an alert, which is the same on every server. Saved drains have it, so the text must not change. */
 function keyOf(author: string, target: string, labels: string): string {
   const text = `[${JSON.stringify(author)},${JSON.stringify(target)},${labels}]`
   return hash('sha256', text, 'hex').slice(0, 12)

@@ -11,12 +11,13 @@ export interface AdmittedAlerts {
   readonly forMs: number
   /** Whether it has all alerts of a group, as those of Alertmanager do. */
   readonly isWholeGroup: boolean
-  /** By the printed target. */
+  /** The firing alerts, by the text of their target. */
   readonly firing: ReadonlyMap<string, TargetAlerts>
   /** When alerts have ended, by their keys. */
   readonly ends: ReadonlyMap<string, number>
 }
 
+/** The firing alerts of one target. */
 export interface TargetAlerts {
   readonly target: OverrideTarget
   /** Whether the configuration names the target. There are few of those, unlike patterns, endpoints and hosts of templates. */
@@ -94,7 +95,9 @@ const LATE = 'this alert was resolved a moment ago: try again later'
 const NO_ROOM = 'too many drains by alerts of this caller, about 2,000: drain a whole pool or site, or try again later'
 const FULL = `${FIRING_MAX} alerts hold the drain of this target already: group them by windrose_target`
 const OCTETS = 'octets'
-/** Twice this, and the drains that have ended, leave a quarter of the part `overrides` to operators. */
+/**
+ * The size limit of the drains by alerts. Twice this, and the drains that have ended, leave a quarter of the part `overrides` to operators.
+ */
 const OCTETS_MAX = 1280 * 1024
 /**
  * As a caller's part fills, it first gets only one alert for each notification and target, then only the first drains of

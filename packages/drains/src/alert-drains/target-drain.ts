@@ -19,11 +19,11 @@ export interface DrainChange {
 /** The last end of each alert that any server has got, by key. */
 export type KnownEnds = ReadonlyMap<string, Pick<AlertEnd, 'end' | 'createdAt'>>
 
-/** A drain knows so many of its alerts. */
+/** The most alerts that a drain knows. */
 export const FIRING_MAX = 1000
 /**
- * Of one group of Alertmanager it needs only a sample: every notification has the whole group, so others take the place of those
- * that are resolved.
+ * The most alerts that a drain knows of one group of Alertmanager. A sample is enough: every notification has the whole group, so others
+ * take the place of those that are resolved.
  */
 export const SAMPLE_MAX = 20
 
@@ -211,6 +211,7 @@ function tagOf(alert: FiringAlert): string {
   return `${idOf(alert)} ${alert.joined}`
 }
 
+/** The most characters in the reason of a drain by alerts. */
 export const REASON_MAX = 200
 const NEVER = Number.NEGATIVE_INFINITY
 const LATE_MS = 30_000

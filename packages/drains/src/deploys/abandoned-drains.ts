@@ -30,7 +30,7 @@ function aboutOf({ target, author }: Override): FoundNote['about'] {
   return 'site' in target ? { site: target.site } : {}
 }
 
-/** For a drain that nobody renews by design, such as that of `deploy begin`. */
+/** The age at which a drain counts as abandoned if nobody renews it by design, such as that of `deploy begin`. */
 const UNRENEWED_MS = 2 * 3_600_000
 
 const DEPLOY_METRICS: readonly Metric<() => readonly FoundNote[]>[] = [

@@ -80,7 +80,10 @@ export class Admission {
     return { servers, lostServers }
   }
 
-  /** A silent server may still answer queries, also after months. If it has only just gone silent, `confirm` waits for the evidence. */
+  /**
+   * Says which server is silent, if one is. A silent server may still answer queries, also after months. If it has only just gone silent,
+   * `confirm` waits for the evidence.
+   */
   #findSilent(): string | undefined {
     const { roster, replication, contact } = this.#server.fleet
     if (!replication.hasCaughtUp || lacksContact(contact))
@@ -133,22 +136,25 @@ export class Admission {
 }
 
 /**
- * A write may need 5 s to reach the other servers (ES1), and their confirmation as long. The vantages need a little more to find that a
- * server is gone.
+ * The longest wait for the other servers to confirm a drain. A write may need 5 s to reach the other servers (ES1), and their confirmation
+ * as long. The vantages need a little more to find that a server is gone.
  */
 const CONFIRM_MS = 15_000
 const POLL_MS = 100
 const NAMED = 5
 const REFUSED = 'windrose, because the deploy was refused'
 
-/** Until the later of two rivals gives way, all pools may be drained. That can be over between two looks of a third deploy. */
+/**
+ * Counts the refused deploys near a target. Until the later of two rivals gives way, all pools may be drained. That can be over between two
+ * looks of a third deploy.
+ */
 function countRetreats({ overrides: { set } }: Fleet, { index, nearby }: DrainedTarget): number {
   const refused = [...set.cleared.values()].flatMap(({ id, by }) => (by === REFUSED ? (set.made.get(id) ?? []) : []))
   const ids = [...nearby].map((row) => index.endpoints[row]!.id)
   return refused.length - findUnmatched(refused, ids, teamsIn(index.configuration)).length
 }
 
-/** A server that has not heard of the end of an override still answers by it. */
+/** The overrides that any server may have in force. A server that has not heard of the end of an override still answers by it. */
 function inForceAnywhere({ overrides, peers, clock }: Fleet): readonly Override[] {
   const theirs = peers.flatMap(({ key, isAlive }) => (isAlive ? listInForce(overrides.at(key), clock.timeMs()) : []))
   return [...overrides.inForce, ...theirs.filter(({ id }) => overrides.set.cleared.has(id))]

@@ -8,6 +8,7 @@ import { poolOfId } from '@windrose/text'
 import { type DrainedTarget, endpointsIn } from '../overrides/obstacles/drained-target.ts'
 import { CHECK_SECONDS_MAX, checkSeconds, firstAttempt, listReturning } from './target-health.ts'
 
+/** What the probes of a released target have shown. */
 export type Findings = Pick<DeployCheckBody, 'unproven' | 'excused'>
 
 interface PoolProbes {
@@ -108,7 +109,10 @@ export class Observation {
     })
   }
 
-  /** Failures that the pool had before, and that the serving pools have too, do not come from this release. */
+  /**
+   * Says why the failures of a pool do not count, if they do not. Failures that the pool had before, and that the serving pools have too,
+   * do not come from this release.
+   */
   #findExcuse(
     pool: string,
     members: readonly Endpoint[],
@@ -164,18 +168,21 @@ function listServing({ index: row }: Endpoint, target: DrainedTarget): readonly 
   return preferred.length > 0 ? preferred : others
 }
 
-/** Both shares are estimates, so the counted one may be higher by two standard errors and a margin. */
+/**
+ * Whether the counted share of failures is no higher than an earlier one. Both shares are estimates, so the counted one may be higher by
+ * two standard errors and a margin.
+ */
 function isNoWorse({ total: { probes, failed } }: ProbeTally, percent: number): boolean {
   const share = percent / 100
   return share > 0 && failed / probes <= share + 2 * Math.sqrt((share * (1 - share)) / probes) + SHARE_MARGIN
 }
 
-/** A pool that fails 30 % of its probes passes so many in a row once in a thousand times. */
+/** The credit that proves a pool. A pool that fails 30 % of its probes passes so many in a row once in a thousand times. */
 const PROVING_CREDIT = 20
 /** The longest that a pool without failures delays its deploy. */
 const OBSERVE_MS = 35_000
 /** The command needs this long to end a drain before it expires. */
 const ENDING_MS = 5000
 const SHARE_MARGIN = 0.05
-/** For one deploy, in each step. */
+/** The most quick samples for one deploy, in each step. */
 const SAMPLES_MAX = 10

@@ -7,7 +7,7 @@ import * as z from 'zod'
 
 interface Renewal {
   readonly count: number
-  /** The command may go on without another renewal, because its token is about to expire. */
+  /** Whether the command may go on without another renewal, because its token is about to expire. */
   readonly isLast: boolean
 }
 
@@ -36,7 +36,7 @@ export class Renewals {
     server.fleet.parts.beforeBeat(() => this.#exchange())
   }
 
-  /** Has no effect on a plain drain, or on one that has ended. */
+  /** Records a renewal. It has no effect on a plain drain, or on one that has ended. */
   renew({ id }: Override, isLast: boolean): void {
     this.#merge({ [id]: { count: (this.#known.get(id)?.count ?? 0) + 1, isLast } })
   }

@@ -7,6 +7,7 @@ import { type ClientClass, decide, type Family, type HealthTable, type Service, 
 import { parseEndpointLabel } from '@windrose/text'
 import { type DrainedTarget, endpointsIn } from '../overrides/obstacles/drained-target.ts'
 
+/** A query that shows whether another server hands out a target. */
 export interface Question {
   readonly qtype: number
   readonly client?: Prefix
@@ -21,7 +22,7 @@ export interface Survey {
   readonly isConclusive: boolean
 }
 
-/** One drain covers all services of its target, so the first ones are enough. */
+/** The surveys for a target. One drain covers all its services, so the first ones are enough. */
 export function listSurveys({ compiled, snapshot }: Served['current'], target: DrainedTarget): readonly Survey[] {
   const { zones, configuration } = compiled
   const readsSubnets = snapshot.settings.clientSubnet && snapshot.settings.subnetResolvers === undefined
@@ -94,7 +95,7 @@ function bare(name: string): string {
 }
 
 const SERVICES_MAX = 5
-/** A server without the drain then passes by chance once in 3,000 times. */
+/** The expected answers with the target that a survey needs. A server without the drain then passes by chance once in 3,000 times. */
 const HITS = 8
 const QUESTIONS_MAX = 200
 const NETWORKS_MAX = 4000

@@ -21,18 +21,22 @@ export function readBefore(drain: Override, target: DrainedTarget): NonNullable<
   }
 }
 
-/** The lists travel with the drain. What does not fit is not excused. */
+/** The most names in a list of what was wrong before a deploy. The lists travel with the drain. What does not fit is not excused. */
 const REMEMBERED_MAX = 100
 
-/** A second attempt must also repair what the first has broken, so it is judged by the drain of that one. */
+/**
+ * The drain of the first attempt to deploy a target. A second attempt must also repair what the first has broken, so it is judged by that
+ * one.
+ */
 export function firstAttempt({ overrides }: Fleet, latest: Override): Override {
   const name = formatOverrideTarget(latest.target)
   return overrides.inForce.find(({ deploy, target }) => deploy && formatOverrideTarget(target) === name) ?? latest
 }
 
 /**
- * `sick` must be up or passive before a deploy ends its drain. That is the pool or endpoint that it names, and whatever is new or worked
- * before it began. So a machine that has been dead for a week is `excused`, as long as something else in the target is up (T10).
+ * Finds what does not work in the target of a deploy. `sick` must be up or passive before a deploy ends its drain. That is the pool or
+ * endpoint that it names, and whatever is new or worked before it began. So a machine that has been dead for a week is `excused`, as long
+ * as something else in the target is up (T10).
  */
 export function readHealth(
   fleet: Fleet,
@@ -110,12 +114,12 @@ function listSickPools({ target }: Override, { index: { configuration }, checked
   )
 }
 
-/** After a deploy, "up" means nothing until the checks have had this much time to notice a failure. */
+/** The seconds that the checks of a target need to notice a failure. After a deploy, "up" means nothing until then. */
 export function checkSeconds({ index: { endpoints, targets }, rows }: DrainedTarget): number {
   const checks = new Set([...rows].flatMap((row) => endpoints[row]!.counting.map((i) => targets[i]!.check)))
   const longestMs = maxOf([0, ...[...checks].map((check) => checkTimeMs(check)[1] + BEAT_MS)])
   return Math.min(Math.ceil(longestMs / 1000), CHECK_SECONDS_MAX)
 }
 
-/** An hourly check of a certificate must not hold up a deploy for hours. */
+/** The limit of `checkSeconds`. An hourly check of a certificate must not hold up a deploy for hours. */
 export const CHECK_SECONDS_MAX = 120

@@ -47,7 +47,7 @@ export async function clearOverrides(
   return { cleared: cleared.map(printOverride), affected, ttlSeconds, warnings, ...reached }
 }
 
-/** The override has ended on this server when this returns, and on its disk when the promise resolves. */
+/** Clears an override. It has ended on this server when this returns, and on its disk when the promise resolves. */
 export function endOverride({ host, fleet, log }: Server, override: Override, by: string): Promise<void> {
   const isKept = fleet.clear({ id: override.id, by, at: host.clock.wallMs() })
   logCleared(log, override, by)
@@ -62,8 +62,9 @@ function isTakenOver({ cleared }: GrowingSet<Override>, id: string): boolean {
 }
 
 /**
- * An operator names an override by its id, or by its target with or without `site:`. After a split, one target stands for all. A
- * target does not name its bookings, which may be those of a colleague: `booked` has a sentence for each.
+ * Finds the overrides that a request means. An operator names an override by its id, or by its target with or without `site:`. After a
+ * split, one target stands for all. A target does not name its bookings, which may be those of a colleague: `booked` has a sentence for
+ * each.
  */
 function findMeant(
   { fleet, served }: Server,
@@ -101,8 +102,8 @@ function findMeant(
 }
 
 /**
- * A team ends its own overrides, also those of a service that it no longer has (T6). In its services it ends the holds too, and what
- * an earlier team has left there.
+ * Says why a caller may not end an override, if it may not. A team ends its own overrides, also those of a service that it no longer has
+ * (T6). In its services it ends the holds too, and what an earlier team has left there.
  */
 export function findRefusal(
   configuration: Configuration,

@@ -179,7 +179,10 @@ function findReplaced(
   return { replaced: others.filter(mayEnd), notes }
 }
 
-/** A team's forced "up" has no effect under the platform's drain, even a partial one. Whichever comes second is told. */
+/**
+ * Warns where a team's override and one of the platform oppose each other. A team's forced "up" has no effect under the platform's drain,
+ * even a partial one. Whichever comes second is told.
+ */
 function warnOfPlatform({ fleet }: Server, made: Override, { affected }: PreviewBody): readonly string[] {
   const beats = (one: Override, other: Override): boolean =>
     isOfPlatform(one) && one.action !== 'up' && !isOfPlatform(other) && other.action === 'up'

@@ -9,7 +9,7 @@ import { describeDetour, findDetours } from './obstacles/find-detours.ts'
 import { findSharing } from './obstacles/find-sharing.ts'
 import { predictOverride } from './override-effect.ts'
 
-/** Each period costs as much as a preview without any. */
+/** The most periods of a preview. Each period costs as much as a preview without any. */
 const PERIODS_MAX = 20
 
 /**

@@ -1,7 +1,10 @@
 import type { Override } from '@windrose/overrides'
 import { formatOverrideTarget } from '@windrose/text'
 
-/** A later request is meant: it extends the first, or follows an end of it that this server has not heard of. */
+/**
+ * For how long an equal request counts as a repetition. A later one is meant: it extends the first, or follows an end of it that this
+ * server has not heard of.
+ */
 const REPEAT_MS = 120_000
 
 /**
@@ -23,7 +26,10 @@ function contentOf({ target, action, percent, outage, reason, author, startsAt }
   return JSON.stringify([formatOverrideTarget(target), action, percent, outage, reason, author, startsAt])
 }
 
-/** A duration counts from each request. A short one that is repeated late would lose much of its time. */
+/**
+ * Whether two overrides end at about the same time. A duration counts from each request. A short one that is repeated late would lose much
+ * of its time.
+ */
 function endsAlike(first: Override, asked: Override): boolean {
   if (first.expiresAt === asked.expiresAt) return true
   if (first.expiresAt === undefined || asked.expiresAt === undefined) return false

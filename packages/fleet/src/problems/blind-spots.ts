@@ -61,6 +61,7 @@ export function blindProblem(who: string, subject: string, blind: BlindChecks | 
   return [{ level: 'warn', subject, about: { machine: subject }, message, afterMs: BLIND_MS }]
 }
 
+/** Finds the servers and agents that cannot run some of their checks. */
 export function findBlindPeers(own: BlindChecks | undefined, peers: readonly Peer[]): readonly FoundProblem[] {
   const others = peers.filter(isVoting).flatMap(({ kind, vantage, name, body }) => {
     return blindProblem(`${kind} ${vantage}/${name}`, `${vantage}/${name}`, body.blind)
@@ -68,5 +69,5 @@ export function findBlindPeers(own: BlindChecks | undefined, peers: readonly Pee
   return [...blindProblem('this server', '', own), ...others]
 }
 
-/** A short lack of descriptors or processor time is no problem. */
+/** For how long a prober must be unable to run a check. A short lack of descriptors or processor time is no problem. */
 const BLIND_MS = 4000

@@ -95,7 +95,7 @@ function formatLead(ms: number): string {
   return `${formatSpan(Math.abs(ms))} ${ms > 0 ? 'ahead of' : 'behind'}`
 }
 
-/** Clocks that differ by more are wrong. */
+/** The largest difference between two clocks that is not reported. */
 export const CLOCK_TOLERANCE_MS = 60_000
-/** After a pause of this process, the entries that it has read are old. */
+/** The wait before a wrong clock is reported. After a pause of this process, the entries that it has read are old. */
 const SETTLE_MS = 4000

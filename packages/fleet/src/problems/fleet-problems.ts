@@ -11,6 +11,7 @@ import type { SiteUse } from '../verdicts/capacity/load-sharing.ts'
 import { findDeniedAgents } from './denied-agents.ts'
 import { type FoundProblem, THIS_SERVER } from './problems.ts'
 
+/** What `findFleetProblems` knows of the stores and the other processes. */
 export interface FleetSituation {
   readonly stores: readonly Pick<Store, 'label' | 'link'>[]
   readonly namespace: string
@@ -22,7 +23,7 @@ export interface FleetSituation {
   /** For how long a peer is known to be silent, including the time before this process started. */
   readonly silentMs: (key: string) => number
   readonly basis: Votes['basis']
-  /** Milliseconds of LivedClock. */
+  /** The time in milliseconds of `LivedClock`. */
   readonly now: number
 }
 
@@ -40,7 +41,7 @@ export function findFleetProblems(situation: FleetSituation): ReadonlyMap<Proble
   ])
 }
 
-/** The name of this server, or that of its namespace, is also another's. */
+/** Finds out whether the name of this server, or that of its namespace, is also another's. */
 function sharedNames({ isDisplaced, strangers, namespace, now }: FleetSituation): readonly FoundProblem[] {
   // The entry of a server that has moved to another namespace stays for a day.
   const living = strangers.filter(({ receivedAt }) => now - receivedAt < SILENCE_MS)
@@ -143,7 +144,9 @@ export function findDifferences(own: ServerBody, peers: readonly Peer[]): readon
   })
 }
 
-/** A new configuration is rolled out to one server after the other. */
+/** For how long servers may have different revisions. A new configuration is rolled out to one server after the other. */
 const ROLLOUT_MS = 600_000
-/** Servers with a common store agree after 12 s; with a flapping endpoint it may take longer. */
+/**
+ * For how long servers may answer differently. Servers with a common store agree after 12 s; with a flapping endpoint it may take longer.
+ */
 const AGREE_MS = 60_000

@@ -14,6 +14,7 @@ export function behindProblem(who: string, subject: string, behind: Behind | und
   return [{ level: 'warn', subject, about: { machine: subject, team }, message, afterMs: BEHIND_MS }]
 }
 
+/** Finds the servers and agents that probe less often than they should. */
 export function findLateProbers(own: Behind | undefined, peers: readonly Peer[]): readonly FoundProblem[] {
   const others = peers
     .filter(isVoting)
@@ -28,5 +29,5 @@ const REMEDIES: Readonly<Record<Behind['lacks'], string>> = {
   descriptors: 'it lacks file descriptors; raise their limit (LimitNOFILE= in systemd)',
 }
 
-/** Longer than one measurement, so that a single pause is not reported. */
+/** The wait before a late prober is reported. It is longer than one measurement, so that a single pause is not. */
 const BEHIND_MS = 20_000

@@ -12,9 +12,9 @@ export interface FleetProblem {
   readonly subject: string
   /** The service, if the subject is a part of it: a fenced area, a family or a pool. */
   readonly service?: string
-  /** It decides who sees the problem, and who is told. */
+  /** What the problem is about. That decides who sees it, and who is told. */
   readonly about: About
-  /** Another problem or an incident tells of the same harm, so this one is no reason for a message. */
+  /** Whether another problem or an incident tells of the same harm, so this one is no reason for a message. */
   readonly isSymptom?: boolean
   /** The servers and agents whose lost vote the message names, as `vantage/name`. */
   readonly notVoting?: readonly string[]
@@ -42,7 +42,10 @@ interface ListedProblem<K extends Kind> extends Omit<FleetProblem, 'kind'> {
   readonly since: WallTime
 }
 
-/** A problem passes two thresholds: it is reported after its `afterMs`, and due for a message after the `delayMs` of its kind. */
+/**
+ * A problem that has been found. A problem passes two thresholds: it is reported after its `afterMs`, and due for a message after the
+ * `delayMs` of its kind.
+ */
 interface Known<K extends Kind> {
   readonly found: FoundProblem
   readonly problem: ListedProblem<K>
@@ -51,7 +54,7 @@ interface Known<K extends Kind> {
   readonly isReported: boolean
   /** When the delay of its message began. Undefined while it is no reason for one. */
   delay: { readonly since: LivedTime; isOver: boolean } | undefined
-  /** Problems of the same millisecond are listed in the order in which they were found. */
+  /** Its position among the problems of the same millisecond. */
   readonly order: number
 }
 
@@ -105,7 +108,7 @@ export class Problems<K extends Kind = ProblemKind> {
     for (const [kind, problems] of found) this.set(kind, problems)
   }
 
-  /** Call it at every beat. The delays run for the reported problems that are a reason for a message. */
+  /** Advances the delays of the reported problems that are a reason for a message. Call it at every beat. */
   passDelays(isReason: (problem: ListedProblem<K>) => boolean): void {
     const now = this.#clock.now()
     for (const [kind, ofKind] of this.#known) {
@@ -124,7 +127,7 @@ export class Problems<K extends Kind = ProblemKind> {
     return this.#known.get(kind)?.get(subject)?.delay?.isOver === true
   }
 
-  /** The worst problems first. All readers share the list until a problem changes. */
+  /** The reported problems, the worst first. All readers share the list until a problem changes. */
   get all(): readonly ListedProblem<K>[] {
     this.#listed ??= [...this.#known.values()]
       .flatMap((ofKind) =>

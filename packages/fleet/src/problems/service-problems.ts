@@ -52,7 +52,7 @@ export class ServiceProblems {
     this.#idleHosts = idleHosts
   }
 
-  /** Call it after the epochs have moved. Returns whether `all` may have changed. */
+  /** Looks again at the services that have changed. Call it after the epochs have moved. Returns whether `all` may have changed. */
   update(endpointIndex: EndpointIndex, isCut: boolean, now: number): boolean {
     const { configuration, table, maps } = endpointIndex
     const known = this.#before
@@ -77,7 +77,7 @@ export class ServiceProblems {
     return true
   }
 
-  /** The same list until the service changes. */
+  /** The clients of a service that have no healthy address. It is the same list until the service changes. */
   unservedOf(index: number): readonly UnservedSubject[] {
     return this.#found.get(index)?.unserved ?? NOBODY
   }
@@ -99,8 +99,9 @@ function goOn(before: Followed | undefined, found: Found, now: number): Followed
 }
 
 /**
- * An endpoint without a vote is not reported here: it is new, or `endpoints_unconfirmed` names it. The service of `on_all_down` is no
- * help, since it answers only during an outage. One that has just become passive stands for its successor, which is not seen yet.
+ * Finds the problems of one service. An endpoint without a vote is not reported here: it is new, or `endpoints_unconfirmed` names it. The
+ * service of `on_all_down` is no help, since it answers only during an outage. One that has just become passive stands for its successor,
+ * which is not seen yet.
  */
 function findProblems(service: Service, endpointIndex: EndpointIndex, doubtsAbsent: boolean): Found {
   const { health } = endpointIndex.table
@@ -133,7 +134,10 @@ function findProblems(service: Service, endpointIndex: EndpointIndex, doubtsAbse
   }
 }
 
-/** Web servers that respond, and of which none has ever passed, probably do not know the name that the check asks for. */
+/**
+ * A hint for the message of a service that has never passed its check. Web servers that respond, and of which none has ever passed,
+ * probably do not know the name that the check asks for.
+ */
 function findLikelyCause(service: Service, { endpoints, targets, table: { health } }: EndpointIndex): string {
   const rows = leafPools(service).flatMap((pool) => pool.endpoints.map(({ index }) => index))
   const responding = rows.filter((row) => {
@@ -160,7 +164,10 @@ function usesIpv4(
   return clients.every((client) => decide(service, family, client, health).variants.length === 0)
 }
 
-/** Clients without IPv6 have no alternative, so a fence must keep IPv4 if the service has it anywhere. */
+/**
+ * The address families that some clients need. Clients without IPv6 have no alternative, so a fence must keep IPv4 if the service has it
+ * anywhere.
+ */
 function neededBy({ service, families, area }: Dependants): readonly Family[] {
   if (area === undefined || families.includes('ipv4')) return families
   const hasIpv4 = leafPools(service).some(({ endpoints }) => endpoints.some((one) => isCandidate(one, 'ipv4')))
@@ -218,14 +225,17 @@ function findEverybody(groups: readonly UnservedGroup[], family: Family): Unserv
   return leafPools(first.dependants.service).every((pool) => dead.has(pool)) ? first : undefined
 }
 
-/** Empty unless the clients of other views have an address. */
+/** Formats the views whose clients have no address. Empty unless the clients of other views have an address. */
 function formatViews({ dependants, clients }: UnservedGroup, { vantages }: HealthTable): string {
   if (clients.length === dependants.clients.length) return ''
   const views = [...new Set(clients.map(({ view }) => vantages[view - 1] ?? 'most places'))]
   return ` as seen from ${formatFirst(views.sort(), 5)}`
 }
 
-/** A decision for each class of clients would take too long, so only a service that tells no clients apart names its sites. */
+/**
+ * Formats what the unserved clients get. A decision for each class of clients would take too long, so only a service that tells no clients
+ * apart names its sites.
+ */
 function formatAnswered(groups: readonly UnservedGroup[], health: HealthTable): string {
   const { service, pools, clients: all } = groups[0]!.dependants
   const answers = groups.flatMap(({ family, clients }) => decide(service, family, clients[0]!, health).variants)
@@ -257,5 +267,8 @@ function findSmallPools(service: Service, health: HealthTable): readonly FoundPr
   })
 }
 
-/** Endpoints that start together get their first verdicts one after the other, and may fail their first probe. */
+/**
+ * The wait before a new service is reported as unhealthy. Endpoints that start together get their first verdicts one after the other, and
+ * may fail their first probe.
+ */
 const FIRST_VERDICTS_MS = 5000

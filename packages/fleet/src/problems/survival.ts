@@ -20,7 +20,7 @@ import type { Problems } from './problems.ts'
 /** What users would miss if a site were lost with everything in it. */
 export interface SiteLoss {
   readonly site: string
-  /** Sentences; empty if users would not notice the loss. */
+  /** What users would miss, in sentences; empty if they would not notice the loss. */
   readonly missing: readonly string[]
   /** Why it is unknown whether users would notice the loss, and what to configure; absent if it can. */
   readonly unknown?: string
@@ -60,7 +60,10 @@ export function describeLosses(gaps: readonly SiteGaps[]): readonly SiteLoss[] {
   })
 }
 
-/** The same in full. A server stands at the site that has the name of its vantage, else outside all sites. */
+/**
+ * Finds every reason why users would notice the loss of each site. A server stands at the site that has the name of its vantage, else
+ * outside all sites.
+ */
 export function findGaps(fleet: Fleet, predictor: LossPredictor, self: Standing): readonly SiteGaps[] {
   const { peers } = fleet
   const { configuration } = fleet.endpointIndex
@@ -95,7 +98,7 @@ function isInService({ endpointIndex }: Fleet, index: number): boolean {
   return isHealthy(healthOf(endpointIndex.table.health, index))
 }
 
-/** By its checks alone. */
+/** Whether an endpoint is down by its checks alone. */
 function isDown(cell: EndpointHealth): boolean {
   return presentResult(cell) === Verdict.down && !isDrained(cell) && !cell.isForced
 }
@@ -191,7 +194,7 @@ function hasFailingSource({ problems }: Fleet): boolean {
   return problems.all.some(({ kind }) => kind === 'source_failing')
 }
 
-/** All that the predictions of this file read besides the endpoint index, for a `LastResult`. */
+/** All that the predictions of this file read besides the endpoint index, as the inputs of a `Memo`. */
 export function inputsOfLosses(fleet: Fleet, { health, maps, measured }: PredictedState): readonly unknown[] {
   const { prober, peers, endpointIndex } = fleet
   const inputs: unknown[] = [health.cells, health.roundTrips, maps, hasFailingSource(fleet)]

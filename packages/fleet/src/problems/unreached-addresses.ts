@@ -7,10 +7,11 @@ import type { FleetView } from '../verdicts/fleet-view.ts'
 import { isUnreached } from '../votes/unreached-targets.ts'
 import type { FoundNote } from './problems.ts'
 
+/** The notes about healthy endpoints that most vantages have never reached. */
 export interface UnreachedAddresses {
   /** One for each service. */
   readonly notes: readonly FoundNote[]
-  /** There may be more when all vantages have reported their first probes. */
+  /** Whether some vantages have not reported their first probes yet, so that more may be found. */
   readonly awaitsVantages: boolean
 }
 

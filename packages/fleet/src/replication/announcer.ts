@@ -52,7 +52,10 @@ export class Announcer {
     this.#doubts = new DoubtExchange(about.self.vantage, prober)
   }
 
-  /** Call it at every beat, and at once when a check result changes. `vantages` are those that vote. Returns what was sent. */
+  /**
+   * Publishes the body of this server's beat. Call it at every beat, and at once when a check result changes. `vantages` are those that
+   * vote. Returns what was sent.
+   */
   publish(
     { endpointIndex, verdicts }: { readonly endpointIndex: EndpointIndex; readonly verdicts: KnownVerdicts },
     vantages: readonly string[],

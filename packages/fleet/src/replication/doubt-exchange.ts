@@ -5,6 +5,7 @@ import { BEAT_MS } from '@windrose/system'
 import { fieldsOf } from './entries/fields-of.ts'
 import { withTwins } from './twins/findings.ts'
 
+/** The part of a prober that a `DoubtExchange` uses. */
 export type DoubtingProber = Pick<Prober, 'takeDoubts' | 'hearDoubts' | 'takeTurn'>
 
 /**
@@ -112,8 +113,8 @@ function textsIn(value: unknown, max: number): readonly string[] {
 }
 
 const DOUBTS_MAX = 32
-/** A prober starts no more quick samples in a second. */
+/** The most compared targets in a beat. A prober starts no more quick samples in a second. */
 const COMPARED_MAX = 200
 const PLACES_MAX = 100
-/** An agent reads each server at least once a minute. */
+/** For how long an agent stays with a silent server. An agent reads each server at least once a minute. */
 const HEARD_MS = 90_000

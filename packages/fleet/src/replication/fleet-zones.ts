@@ -26,7 +26,7 @@ export class FleetZones {
     this.adopt(configuration)
   }
 
-  /** For the beat and the state file. The same array until they change. */
+  /** The marks for the beat and the state file. It is the same array until they change. */
   get marks(): readonly string[] {
     return this.#marks
   }
@@ -73,14 +73,14 @@ function markOf(zone: string): string {
   return hash('sha256', zone, 'base64url').slice(0, MARK_LENGTH)
 }
 
-/** Undefined if the value is no list. Malformed marks are dropped. */
+/** Reads a list of marks. Undefined if the value is no list. Malformed marks are dropped. */
 function readMarks(value: unknown): readonly string[] | undefined {
   if (!Array.isArray(value)) return undefined
   return value.slice(0, MARKS_MAX).filter((mark) => typeof mark === 'string' && mark.length === MARK_LENGTH)
 }
 
-/** 48 bits: a fleet with 100,000 zones takes another for its own with a chance of 1 in 90 million. */
+/** The characters of a mark, which are 48 bits. A fleet with 100,000 zones takes another for its own with a chance of 1 in 90 million. */
 const MARK_LENGTH = 8
 const SAMPLED = 16
-/** There is room for the sample before a change of all zones, and for the one after it. */
+/** The most marks that are kept. There is room for the sample before a change of all zones, and for the one after it. */
 const MARKS_MAX = 2 * SAMPLED

@@ -16,9 +16,9 @@ export interface Declared {
   /** By id, if they were sent for other lists. A server that has voted in this server's list has said all there. */
   readonly byId?: ReadonlyMap<string, number>
   readonly passive: ReadonlySet<string>
-  /** A "down" may be the fault of a wrong timing that a rollout will undo. */
+  /** Whether a "down" may be the fault of a wrong timing that a rollout will undo. */
   readonly mayBeOnTrial?: boolean
-  /** None of these lists is known. */
+  /** Whether none of these lists is known. */
   readonly lacksList?: boolean
 }
 
@@ -46,7 +46,10 @@ export interface Votes {
   isBehind: boolean
 }
 
-/** The first beat of a process arrives before its votes by id. Until then, those of the process `before` it count, if they just did. */
+/**
+ * Begins the votes of a process. The first beat of a process arrives before its votes by id. Until then, those of the process `before` it
+ * count, if they just did.
+ */
 export function openVotes(start: number, declared: Declared, before: Votes | undefined, fronts: FrontIndex): Votes {
   const findState = (id: string, position?: number): TargetState => {
     const state = stateOf(votes, id, position)
@@ -73,15 +76,19 @@ export function openVotes(start: number, declared: Declared, before: Votes | und
   return votes
 }
 
-/** An agent that was stopped is often back in a second. So its last beat counts for as long as that of a silent one would. */
+/**
+ * The entry of a process whose votes count. An agent that was stopped is often back in a second. So its last beat counts for as long as
+ * that of a silent one would.
+ */
 export function entryThatCounts(latest: PeerEntry, votes: Votes | undefined, now: number): PeerEntry {
   const last = votes?.last?.entry
   return last !== undefined && fieldsOf(latest.body)['left'] === true && isRecent(last, now) ? last : latest
 }
 
 /**
- * An agent that restarts or takes other lists has no results for a moment, and one broken path elsewhere would then make a tie. So where
- * it has no state, its last "up" counts for as long as that of a silent agent would. `known` are its votes at the step before.
+ * Fills the gaps in an agent's votes. An agent that restarts or takes other lists has no results for a moment, and one broken path
+ * elsewhere would then make a tie. So where it has no state, its last "up" counts for as long as that of a silent agent would. `known` are
+ * its votes at the step before.
  */
 export function bridgeGap(votes: Votes, known: Votes | undefined, entry: PeerEntry, now: number): void {
   const last = known?.last
@@ -118,7 +125,10 @@ export function borrowersIn(votes: Votes): TwinsOf {
   ]
 }
 
-/** While a new configuration is rolled out, a target may be in the common list of one process and not in that of another. */
+/**
+ * The vote of a process on a target. While a new configuration is rolled out, a target may be in the common list of one process and not in
+ * that of another.
+ */
 function stateOf({ declared: { list, states, byId }, isBehind, keyed }: Votes, id: string, position = -1): TargetState {
   const placed = list.ids[position] === id ? position : positionsIn(list).get(id)
   const state = (placed === undefined ? byId?.get(id) : states[placed]) ?? TargetState.none

@@ -46,9 +46,11 @@ export interface Peer {
   readonly passive: ReadonlySet<string>
   /** Undefined while all its targets pass. */
   readonly counted?: CountedProbes | undefined
-  /** Its votes on the targets of sources are older than its beat, and are left out of `states`. */
+  /** Whether its votes on the targets of sources are older than its beat, and are left out of `states`. */
   readonly isBehind?: boolean
-  /** Its beat has votes for a list of targets that has not arrived yet, and it has no recent others. They are left out of `states`. */
+  /**
+   * Whether its beat has votes for a list of targets that has not arrived yet, and it has no recent others. They are left out of `states`.
+   */
   readonly lacksList?: boolean
 }
 
@@ -96,7 +98,7 @@ export class Peers {
     this.#readAgain()
   }
 
-  /** As of the last call of `all`. */
+  /** The twins as of the last call of `all`. */
   get twins(): TwinIds {
     return this.#twins
   }
@@ -301,7 +303,7 @@ export function packedStates(list: TargetList, states: Uint8Array): Readonly<Rec
 const OLD_LISTS = 4
 const PUBLISHED = new LastResult<readonly TargetList[]>()
 
-/** A process votes while its beats arrive and it is not cut off. */
+/** Whether a process votes. It does while its beats arrive and it is not cut off. */
 export function isVoting({ isAlive, body }: Peer): boolean {
   return isAlive && !body.cut
 }

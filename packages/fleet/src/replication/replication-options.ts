@@ -17,7 +17,7 @@ export interface ReplicationOptions {
   readonly namespace: string
   readonly stores: readonly Store[]
   readonly sign?: () => KeyObject | undefined
-  /** Undefined: entries need no signature. */
+  /** The keys of the fleet. Without them, entries need no signature. */
   readonly trust?: () => FleetKeys | undefined
   readonly clock: Clock
   /** False while this server's entry in the stores belongs to the other process of a takeover. */
@@ -25,6 +25,6 @@ export interface ReplicationOptions {
   readonly log: Log
   /** Called when an entry in a store is invalid, or when others ignore this server. */
   readonly onStoreProblem?: (problem: StoreProblem) => void
-  /** Called at every beat, and whenever health is computed. */
+  /** This server's query rates. It is called at every beat, and whenever health is computed. */
   readonly queryRates?: () => QueryRates
 }

@@ -11,11 +11,11 @@ import type { Peer } from './peers.ts'
 interface LastHeard {
   /** Epoch milliseconds, by the clock of the server that keeps the roster. */
   readonly at: number
-  /** Its last entry said that it was stopped on purpose. */
+  /** Whether its last entry said that it was stopped on purpose. */
   readonly left: boolean
 }
 
-/** By writer key. The state file and the part `missed` have this form. */
+/** When each member was last heard, by writer key. The state file and the part `missed` have this form. */
 export type SavedRoster = Readonly<Record<string, LastHeard>>
 
 interface RosterOptions {
@@ -80,7 +80,10 @@ export class Roster {
     return this.#heard.get(key)?.at
   }
 
-  /** Call it at each step. `now` is in milliseconds of LivedClock. Returns whether the roster has grown or shrunk. */
+  /**
+   * Brings the roster up to date. Call it at each step. `now` is in milliseconds of LivedClock. Returns whether the roster has grown or
+   * shrunk.
+   */
   update(received: ReadonlyMap<string, PeerEntry>, peers: readonly Peer[], now: number, timeMs: number): boolean {
     const { self, stores, trust } = this.#options
     const keys = stores.length > 0 ? trust?.() : undefined
@@ -152,5 +155,8 @@ const NO_BODY = readServerBody({})
 const NO_STATES = new Uint8Array()
 /** A clean stop excuses an agent for this long. After that, somebody has forgotten to start or to remove it. */
 const STOPPED_MS = 86_400_000
-/** The time in a beat is rounded. Without a tolerance, two servers would make a member younger in turns. */
+/**
+ * By how much a time must be later to count. The time in a beat is rounded. Without a tolerance, two servers would make a member younger in
+ * turns.
+ */
 const TOLERANCE_MS = 60_000

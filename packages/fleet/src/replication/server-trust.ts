@@ -53,7 +53,7 @@ function formatFingerprints(keys: FleetKeys): string {
   return servers.flatMap(([member, own]) => own.map((key) => fingerprintOf(member, key))).join(' ')
 }
 
-/** It only has to tell a few keys apart, because nothing is trusted by it. */
+/** A short fingerprint of a member with its key. It only has to tell a few keys apart, because nothing is trusted by it. */
 function fingerprintOf(member: string, key: KeyObject): string {
   return hash('sha256', `${member} ${formatPublicKey(key)}`, 'base64url').slice(0, 5)
 }

@@ -46,6 +46,6 @@ export interface SavedFleet extends SavedInstructions, SavedRecords {
   readonly zones: readonly string[]
   /** When a process that had read the stores last saved the state, in epoch milliseconds. */
   readonly currentAt: number | undefined
-  /** Only until the server has heard its fleet. */
+  /** Present only until the server has heard its fleet. */
   readonly unheard?: true
 }

@@ -24,7 +24,10 @@ export interface RestoredFleet extends RestoredVerdicts, SavedReplication {
 const TEXTS = z.array(z.string()).catch([])
 const UNCHECKED = z.unknown().optional()
 
-/** The file has a checksum, and a view may have 65,000 endpoints: their numbers are neither checked nor copied. */
+/**
+ * The schema of the saved verdicts of one view. The file has a checksum, and a view may have 65,000 endpoints: their numbers are neither
+ * checked nor copied.
+ */
 const VIEW = z
   .unknown()
   .refine(

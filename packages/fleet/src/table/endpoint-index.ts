@@ -17,6 +17,7 @@ import {
 import type { ClientMap, Endpoint, Family } from '@windrose/steering'
 import { renewRows, type Table } from './table.ts'
 
+/** The part of a configuration that an `EndpointIndex` needs. */
 export type IndexedConfiguration = Pick<
   Configuration,
   | 'endpoints'
@@ -55,6 +56,7 @@ export interface EndpointIndex {
   readonly usersOf: readonly (readonly IndexedEndpoint[])[]
 }
 
+/** An endpoint with the positions of its targets in the list. */
 export interface IndexedEndpoint {
   readonly index: number
   /** `service/site/target` */
@@ -160,6 +162,7 @@ function tableFor(
   return renewRows(table, configuration, present)
 }
 
+/** Indexes the endpoints of a configuration by their probe targets. */
 export function indexEndpoints(
   configuration: IndexedConfiguration,
   table: Table,
@@ -219,7 +222,7 @@ export function stateOn({ rule, positions }: IndexedEndpoint, states: Uint8Array
   return evaluateRule(rule, ({ target }) => states[positions.get(target)!] as TargetState)
 }
 
-/** A name counts with the IPv4 addresses. */
+/** The address family of an endpoint. A name counts as IPv4. */
 export function familyOf({ kind }: Endpoint): Family {
   return kind === 'ipv6' ? 'ipv6' : 'ipv4'
 }

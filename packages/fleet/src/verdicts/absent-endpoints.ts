@@ -23,7 +23,7 @@ interface Watched {
   readonly since: LivedTime
   /** Undefined while the reason of its failure has not arrived. */
   isSilent?: boolean | undefined
-  /** Those who vote it down get no packet back, whatever the others see. */
+  /** Whether those who vote it down get no packet back, whatever the others see. */
   failsSilently?: boolean | undefined
   /** When it last failed so while another endpoint was up. Undefined if it has been seen up since, or all others are silent too. */
   leftAt?: LivedTime | undefined
@@ -124,7 +124,7 @@ function findAbsence({ memory, absence }: EndpointRecord, watched: Watched, look
 
 const SILENT_MS = 30_000
 
-/** With more endpoints than FEW to read, each of them delays the next look by REST_MS. That keeps the main thread free. */
+/** The number of endpoints above which each one delays the next pass by REST_MS. That keeps the main thread free. */
 const FEW = 200
 const REST_MS = 0.2
 

@@ -10,25 +10,25 @@ import { Shed } from './records/move.ts'
 export interface CellSource {
   readonly state: TargetState
   readonly memory: EndpointMemory
-  /** This server is cut off, and hears nobody: the present result counts alone, and nothing is flapping. */
+  /** Whether this server is cut off and hears nobody. The present result then counts alone, and nothing is flapping. */
   readonly isCut: boolean
-  /** Its source reports that it cannot serve. That is certain, so it is not shown as flapping. */
+  /** Whether its source reports that it cannot serve. That is certain, so it is not shown as flapping. */
   readonly isUnready: boolean
-  /** Some place sees the endpoint up. */
+  /** Whether some place sees the endpoint up. */
   readonly isSeenUp: boolean
-  /** Nobody has confirmed the remembered verdict lately, so an "up" ranks as unknown. */
+  /** Whether nobody has confirmed the remembered verdict lately, so that an "up" ranks as unknown. */
   readonly isUnconfirmed: boolean
-  /** No machine seems to be at its address. */
+  /** Whether no machine seems to be at its address. */
   readonly isAbsent: boolean
   /** It has failed every probe, but it responds like this. */
   readonly response?: EndpointRecord['response']
-  /** Most vantages have never reached it. */
+  /** Whether most vantages have never reached it. */
   readonly isUnreached?: boolean
-  /** It is not ready, and a ready endpoint that is not up either responds. */
+  /** Whether it is not ready, and a ready endpoint that is not up either responds. */
   readonly isOutranked?: boolean
   /** Its pool has failed, but keeps its clients until then. */
   readonly failsOverAt?: LivedTime | undefined
-  /** `state` is down only because it is passive. */
+  /** Whether `state` is down only because it is passive. */
   readonly isPassive?: boolean
   /** If it has turned from up to passive: until when its successor may be unseen. */
   readonly awaitsSuccessorUntil?: LivedTime | undefined
@@ -38,17 +38,18 @@ export interface CellSource {
   readonly avoidedUntil?: LivedTime
   /** The share of its clients that its pool gives up, in whole quarters (C13). */
   readonly shed?: Shed
-  /** Its pool shares the clients of others, so it has no ramp, and the pool's falls keep no client away (C11). */
+  /** Whether its pool shares the clients of others. It then has no ramp, and the pool's falls keep no client away (C11). */
   readonly isSharing?: boolean
   /** Seconds before checks can change the result. */
   readonly stability: number
   readonly override: Override | undefined
   readonly rampMs: number
-  /** It has a ramp from its first "up", too. */
+  /** Whether it has a ramp from its first "up", too. */
   readonly isNewcomer: boolean
   readonly now: LivedTime
 }
 
+/** An endpoint's cell of the health table, and when it must be computed again. */
 export interface EndpointCell {
   readonly cell: EndpointHealth
   /** Milliseconds until it changes without a new check result; Infinity if it does not. */
@@ -84,7 +85,10 @@ interface Timed<Cell> {
   readonly changesInMs: number
 }
 
-/** An endpoint that has recovered first waits while it flaps or is avoided, then has a ramp, and then gets all its clients. */
+/**
+ * The cell of an endpoint that is up. An endpoint that has recovered first waits while it flaps or is avoided, then has a ramp, and then
+ * gets all its clients.
+ */
 function whileUp(source: CellSource): Timed<Up> {
   const { memory, avoidedUntil = LONG_AGO, isSharing = false, isUnreached = false, isNewcomer, rampMs, now } = source
   const cell = isSharing || isUnreached ? { ...UP, isSharing, isUnreached } : UP
@@ -103,7 +107,10 @@ function whileUp(source: CellSource): Timed<Up> {
   return withPool({ ...cell, limit: { reason: 'recovering', percent } }, changesInMs, source)
 }
 
-/** All endpoints that serve in a pool shed the same clients, or these would crowd on the one that has just restarted. */
+/**
+ * Limits a cell to the clients that its pool does not shed. All endpoints that serve in a pool shed the same clients, or these would crowd
+ * on the one that has just restarted.
+ */
 function withShedding(timed: Timed<Up>, { shed = Shed.none }: CellSource): Timed<Up> {
   const { limit, isRejoined, isUnreached } = timed.cell
   if (shed === Shed.none || (limit === FLAPPING && !isRejoined)) return timed
@@ -111,7 +118,10 @@ function withShedding(timed: Timed<Up>, { shed = Shed.none }: CellSource): Timed
   return { cell: { ...UP, limit: kept, isUnreached }, changesInMs: NEVER }
 }
 
-/** Clients that avoid an endpoint leave its site only until its pool has settled. From then on they stay in the pool. */
+/**
+ * Adds to a cell whether its pool has settled. Clients that avoid an endpoint leave its site only until its pool has settled. From then on
+ * they stay in the pool.
+ */
 function withPool(cell: Up, changesInMs: number, source: CellSource): Timed<Up> {
   const { avoidedUntil = LONG_AGO, isSharing, rampMs, now } = source
   const settlesAt = laterOf(isSharing ? LONG_AGO : source.poolSettlesAt(), addMs(avoidedUntil, rampLengthMs(rampMs)))
@@ -145,7 +155,9 @@ function flapsUntil({ memory, isCut, isUnready }: CellSource): LivedTime {
   return isCut || isUnready ? LONG_AGO : memory.flapsUntil
 }
 
-/** A passive endpoint is as it should be, so its earlier falls and the disputes of a switchover do not show. */
+/**
+ * The cell of a passive endpoint. A passive endpoint is as it should be, so its earlier falls and the disputes of a switchover do not show.
+ */
 function passiveCell({ memory, stability, override, awaitsSuccessorUntil = LONG_AGO, now }: CellSource): EndpointCell {
   const isAwaiting = now < awaitsSuccessorUntil
   return {
@@ -168,6 +180,7 @@ function unconfirmedAt({ staleAt, isRecalled, verdict }: EndpointMemory, now: Li
   return isRecalled && verdict === TargetState.up ? now : staleAt
 }
 
+/** The verdict for a target's state. */
 export function verdictOfState(state: TargetState): Verdict {
   if (state === TargetState.none) return Verdict.unknown
   return isUpState(state) ? Verdict.up : Verdict.down
@@ -181,7 +194,7 @@ export function underOverride(cell: EndpointHealth, override: Override | undefin
   return { ...cell, drain: { owner: ownerOf(override), percent } }
 }
 
-/** The last step of a ramp has all clients. */
+/** The time until a ramp has all clients, which is when its last step begins. */
 export function rampLengthMs(rampMs: number): number {
   return (rampMs * 3) / 4
 }

@@ -31,7 +31,7 @@ export interface EndpointReport {
   /** When the verdict of the checks last changed, in epoch milliseconds; undefined if unknown. */
   readonly since: number | undefined
   readonly reason: string
-  /** The `reason` only names who has voted so. The reason of another place arrives later than its vote. */
+  /** Whether the `reason` only names who has voted so. The reason of another place arrives later than its vote. */
   readonly awaitsReason: boolean
   readonly isDrained: boolean
   readonly isDegraded: boolean
@@ -47,6 +47,7 @@ export interface EndpointReport {
   readonly seen: () => readonly ReportedState[]
 }
 
+/** A process whose result differs from the common verdict. */
 export interface Disagreement {
   readonly vantage: string
   readonly name: string
@@ -209,7 +210,10 @@ export function createReporter(fleet: FleetView): (endpoint: IndexedEndpoint) =>
   }
 }
 
-/** A long report outlasts changes of the endpoints, so this needs the index that the report began with. */
+/**
+ * Says why an endpoint is unreliable, if it is. A long report outlasts changes of the endpoints, so this needs the index that the report
+ * began with.
+ */
 function explainUnreliable(
   { verdicts, endpointIndex }: Pick<FleetView, 'verdicts' | 'endpointIndex'>,
   { id, index }: IndexedEndpoint,
@@ -244,7 +248,10 @@ function latencyOf(
   return counting.map((position) => detailOf(position)?.latencyMs).find((ms) => ms !== undefined)
 }
 
-/** The share comes from a few dozen probes, so it is rounded. It outlasts the failures by minutes. */
+/**
+ * Puts a percentage of failed probes into words. The share comes from a few dozen probes, so it is rounded. It outlasts the failures by
+ * minutes.
+ */
 export function describeFailures(percent: number): string {
   if (percent < 5) return 'many of its probes lost packets recently, but under 5 % failed'
   return `about ${5 * Math.round(percent / 5)} % of its probes failed recently`

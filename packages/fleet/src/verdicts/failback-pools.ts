@@ -16,8 +16,9 @@ import type { EndpointIndex } from '../table/endpoint-index.ts'
 import { avoidedFor, type FamilyRecord, failureOf, isExcused, type PoolRecord } from './records/pool-record.ts'
 import type { Records } from './records/records.ts'
 
+/** A pool with manual failback that has failed. */
 export interface FailedPool extends PoolId {
-  /** Some place sees one of its dead endpoints up. */
+  /** Whether some place sees one of its dead endpoints up. */
   readonly isDisputed: boolean
 }
 
@@ -42,14 +43,20 @@ export function findFailedPools(endpointIndex: EndpointIndex, records: Records):
   return failed
 }
 
-/** A pool that is avoided as unreliable counts as failed. An empty one has failed if it has a `min_healthy`. */
+/**
+ * Whether a pool has failed in one family. A pool that is avoided as unreliable counts as failed. An empty one has failed if it has a
+ * `min_healthy`.
+ */
 function hasFailed(record: PoolRecord, { endpoints }: Pool, family: Family): boolean {
   const { failure, [family]: own } = record
   if (own.state === 'empty') return endpoints.length === 0 && failure !== undefined
   return (failureOf(own) ?? avoidedFor(own.episode)) !== undefined
 }
 
-/** New vantages that are kept out can take the clients from a pool that has long served. They must not return by themselves either. */
+/**
+ * Whether a pool that has served is no longer reached by most vantages. New vantages that are kept out can take the clients from a pool
+ * that has long served. They must not return by themselves either.
+ */
 function hasBecomeUnreached(
   own: FamilyRecord,
   { endpoints }: Pool,

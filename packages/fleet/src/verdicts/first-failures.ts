@@ -7,7 +7,7 @@ export class FirstFailures {
   readonly #since = new Map<string, Moment>()
   #before: { readonly list: TargetIds; readonly states: Uint8Array } = { list: { ids: [] }, states: new Uint8Array() }
 
-  /** `states` are the results by position in the list. */
+  /** Notes the targets that have begun to fail. `states` are the results by position in the list. */
   see(list: TargetIds, states: Uint8Array, { now, timeMs }: Moment): void {
     const before = this.#before
     if (before.states === states && before.list === list) return

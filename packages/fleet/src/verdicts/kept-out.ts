@@ -23,5 +23,5 @@ export function repairMs({ counting }: IndexedEndpoint, { targets }: EndpointInd
   return BEAT_MS + Math.min(maxOf([0, ...risesMs]), RISE_MAX_MS)
 }
 
-/** An hourly check must not hold back a page for hours. */
+/** The limit of `repairMs`. An hourly check must not hold back a page for hours. */
 const RISE_MAX_MS = 300_000

@@ -45,7 +45,7 @@ export class ManualFailback {
   readonly #seenAt = new WeakMap<Override, LivedTime>()
   readonly #records: Records
   #failed: ReadonlyMap<string, FailedPool> | undefined
-  /** Verdicts have changed since `#failed` was found. */
+  /** Whether verdicts have changed since `#failed` was found. */
   #hasChanged = false
 
   constructor(overrides: FleetSet<Override>, log: Log, records: Records) {
@@ -59,7 +59,7 @@ export class ManualFailback {
     this.#failed = undefined
   }
 
-  /** Returns whether overrides have changed. */
+  /** Makes and withdraws the drains of failed pools. Returns whether overrides have changed. */
   step(situation: FailbackSituation): boolean {
     const { timeMs, contact, hasChanged } = situation
     const overrides = this.#overrides

@@ -18,7 +18,10 @@ export interface Placed {
   readonly record: EndpointRecord
 }
 
-/** A newcomer is warm when its ramp is over. One that has fallen since has the ramp of a recovery. */
+/**
+ * Ends the warm-up of a new endpoint if it is over. A newcomer is warm when its ramp is over. One that has fallen since has the ramp of a
+ * recovery.
+ */
 export function endWarmUp(record: EndpointRecord, rampMs: number, now: LivedTime): void {
   const { memory } = record
   const isOver = memory.verdict === TargetState.up && elapsedMs(memory.turnedAt, now) >= rampLengthMs(rampMs)

@@ -48,13 +48,16 @@ export class PendingFailovers {
     this.#watched.clear()
   }
 
-  /** Call it for an endpoint with a new cell. */
+  /** Notes an endpoint with a new cell. */
   noteChange({ endpoint, service, manualFailback }: EndpointIndex['configuration']['endpoints'][number]): void {
     const { pool, family } = this.#records.of(endpoint)
     if (manualFailback || pool[family].failover !== undefined) this.#watched.add(service)
   }
 
-  /** Call it after the records of the pools were updated. Returns the endpoints whose cells must be written again. */
+  /**
+   * Begins, puts off and ends the pending failovers. Call it after the records of the pools were updated. Returns the endpoints whose cells
+   * must be written again.
+   */
   look(endpointIndex: EndpointIndex, situation: Situation): readonly Endpoint[] {
     const services = [...this.#watched].map((index) => endpointIndex.configuration.services[index]!)
     this.#watched.clear()
@@ -116,8 +119,8 @@ export class PendingFailovers {
   }
 
   /**
-   * Each check that keeps the pool down must get the chance to pass. At the later tier, one check shows a shared fault. Returns false if
-   * the list has no room for their targets.
+   * Asks for more frequent probes of these endpoints. Each check that keeps the pool down must get the chance to pass. At the later tier,
+   * one check shows a shared fault. Returns false if the list has no room for their targets.
    */
   #await(dead: readonly Endpoint[], better: readonly Endpoint[], look: Look): boolean {
     const { endpointIndex, situation } = look
@@ -175,12 +178,15 @@ function findDead({ service, position, family, endpointIndex: { configuration, t
   )
 }
 
-/** The clients that a partial drain leaves there wait as all clients do. */
+/** Whether an endpoint may keep its clients while a failover is pending. Those that a partial drain leaves there wait as all clients do. */
 function mayKeepClients(cell: EndpointHealth): boolean {
   return cell.state === 'down' && !cell.isForced && !isDrained(cell)
 }
 
-/** False for an idle standby. A pool that `hadClients` does not lose them to a later tier yet, nor for good to a drained pool. */
+/**
+ * Whether a pool is the one that some clients would get; an idle standby is not. A pool that `hadClients` does not lose them to a later
+ * tier yet, nor for good to a drained pool.
+ */
 function isInLine({ service, position, family, endpointIndex }: Look, hadClients: boolean): boolean {
   const own = new Set(service.pools[position]!.endpoints.map(({ index }) => index))
   const isOut = ({ index }: Endpoint): boolean => isDrained(healthOf(endpointIndex.table.health, index))

@@ -42,7 +42,7 @@ import { UnvotedEndpoints } from './unvoted-endpoints.ts'
 import { findChange, type VerdictChange } from './verdict-change.ts'
 import { type EndpointFacts, type Situation, watchPlannedChanges, writeEndpoint } from './write-table.ts'
 
-/** Overloads are about several pools, so no record has them. */
+/** The records and the overloads from the state file. Overloads are about several pools, so no record has them. */
 export type RestoredVerdicts = RestoredRecords & {
   readonly unreliable?: { readonly overloads?: SavedOverloads | undefined } | undefined
 }

@@ -34,7 +34,7 @@ export interface EndpointFacts {
   readonly override: Override | undefined
   readonly planned: readonly Override[]
   readonly failures: FirstFailures
-  /** Its pool shares the clients of others. */
+  /** Whether its pool shares the clients of others. */
   readonly isSharing: boolean
 }
 
@@ -150,7 +150,7 @@ function shrinksInMs(check: Check, failingMs: number): number {
   return leftMs > 0 ? leftMs % 1000 : Number.POSITIVE_INFINITY
 }
 
-/** Runs at most twice a second. Services with a planned change get new answers, whose TTL ends before the change. */
+/** Gives the services with a planned change new answers, whose TTL ends before the change. It runs at most twice a second. */
 export function watchPlannedChanges(
   { table, configuration }: EndpointIndex,
   timeMs: WallTime,

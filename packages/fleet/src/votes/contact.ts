@@ -23,16 +23,16 @@ export interface Contact {
    *   blind       it does neither, and sees nothing up. It keeps its last verdicts
    */
   readonly phase: 'starting' | 'connected' | 'cut' | 'blind'
-  /** It is starting, and has not yet heard everybody whom the stores know, or `awaitsOwnVotes`. */
+  /** Whether it is starting, and has not yet heard everybody whom the stores know, or `awaitsOwnVotes`. */
   readonly awaitsPeers: boolean
   /**
    * The votes of the process before it still count, and its own first probes are under way. Until they end, it writes no entry: an entry
    * without votes would turn one broken path elsewhere into a tie.
    */
   readonly awaitsOwnVotes: boolean
-  /** Its verdicts are from a process that has just run, so they stay until its own votes and those of all living peers can be here. */
+  /** Whether it keeps the verdicts of a process that has just run, until its own votes and those of all living peers can be here. */
   readonly keepsVerdicts: boolean
-  /** Its own results count in its verdicts. */
+  /** Whether its own results count in its verdicts. */
   readonly trustsOwnResults: boolean
   /** Since when it hears another place, although everybody fails the connectivity test. NO_END otherwise. */
   readonly allFailSince: LivedTime
@@ -50,19 +50,20 @@ export interface Contact {
 interface VantageCounts {
   readonly known: number
   readonly voting: number
-  /** Their beats are not late. Vantages that are lost together lose their votes up to a beat apart, but are late before that. */
+  /** Those whose beats are not late. Vantages that are lost together lose their votes up to a beat apart, but are late before that. */
   readonly punctual: number
   /** The known ones, without its own if nobody there can vote. */
   readonly witnesses: number
 }
 
+/** What `nextContact` computes a server's contact from. */
 export interface ContactFacts extends Moment {
   readonly vantage: string
   readonly sites: readonly { readonly name: string }[]
   readonly hasStores: boolean
   readonly hasReadStores: boolean
   readonly peers: readonly Peer[]
-  /** This server fails its connectivity test. */
+  /** Whether this server fails its connectivity test. */
   readonly failsTest: boolean
   /** The results of its own probes. */
   readonly ownStates: Uint8Array
@@ -70,13 +71,17 @@ export interface ContactFacts extends Moment {
   readonly targets: readonly ProbeTarget[]
 }
 
+/** The key of this server among the voting processes. */
 export const SELF = ''
-/** Every living peer has been heard by then. */
+/** The length of a server's start. Every living peer has been heard by then. */
 export const START_MS: number = SILENCE_MS
-/** This long after a repair, a server has read its stores again, and has repeated its connectivity test. */
+/** The time after a repair in which a server has read its stores again, and has repeated its connectivity test. */
 export const CATCH_UP_MS: number = 2 * SILENCE_MS
 
-/** First probes are spread over a second. One that takes much longer will probably fail, and give no vote either. */
+/**
+ * The longest wait for a server's own first votes. First probes are spread over a second. One that takes much longer will probably fail,
+ * and give no vote either.
+ */
 const OWN_VOTES_MS = 1500
 
 /** The contact of a server before its first step. `currentAt` is that of its saved state, in epoch milliseconds. */
@@ -98,6 +103,7 @@ export function firstContact(at: Moment, currentAt: number = Number.NEGATIVE_INF
   }
 }
 
+/** The contact of a server after one more step. */
 export function nextContact(before: Contact, facts: ContactFacts): Contact {
   const { now, timeMs, peers, failsTest } = facts
   const at = { now, timeMs }
@@ -148,17 +154,20 @@ export function nextContact(before: Contact, facts: ContactFacts): Contact {
 
 const LATE_MS = 2.5 * BEAT_MS
 
-/** Its beat, or a part of its votes, has not arrived. */
+/** Whether a peer's beat, or a part of its votes, has not arrived. */
 function isUnheard({ isAlive, isBehind, lacksList }: Peer): boolean {
   return !isAlive || isBehind === true || lacksList === true
 }
 
-/** The processes of one vantage count once. */
+/** The number of distinct vantages among some processes. */
 export function countVantages(processes: readonly { readonly vantage: string }[]): number {
   return new Set(processes.map(({ vantage }) => vantage)).size
 }
 
-/** By default each machine is a vantage of its own, even in one building. A vantage that names a site was set on purpose. */
+/**
+ * Whether a peer stands at another place than this server. By default each machine is a vantage of its own, even in one building. A vantage
+ * that names a site was set on purpose.
+ */
 function isElsewhere(peer: Peer, { vantage, sites }: ContactFacts): boolean {
   return peer.vantage !== vantage && sites.some(({ name }) => name === vantage || name === peer.vantage)
 }

@@ -11,7 +11,10 @@ import { countVantages } from './contact.ts'
  */
 export type Stance = 'reaches' | 'fails' | 'abstains' | 'open'
 
-/** `states` are as the process reports them: an address that it has never reached has none, and only the `detail` shows the failure. */
+/**
+ * The stance of one process on a target. `states` are as the process reports them: an address that it has never reached has none, and only
+ * the `detail` shows the failure.
+ */
 export function stanceOf(
   states: Uint8Array,
   detail: TargetDetail | undefined,
@@ -29,7 +32,7 @@ export interface Witness {
   readonly vantage: string
   readonly reported: Uint8Array
   readonly detail: TargetDetail | undefined
-  /** It still serves the revision before, so it may not have the target. */
+  /** Whether it still serves the revision before, so that it may not have the target. */
   readonly isBehind: boolean
 }
 

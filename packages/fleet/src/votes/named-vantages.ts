@@ -26,12 +26,13 @@ export interface Evidence {
   readonly hasSameTargets: (key: string | undefined) => boolean
   /** The verdicts of the endpoints that depend on a target. */
   readonly verdictsOn: (position: number) => readonly TargetState[]
-  /** A revision is on trial. */
+  /** Whether a revision is on trial. */
   readonly hasTrial: boolean
   /** Milliseconds of LivedClock. */
   readonly now: number
 }
 
+/** The votes, with the targets on which named vantages still have to vote. */
 export interface CountedVotes extends Votes {
   /** The positions of the targets that are up only as long as some named vantages have not voted. */
   readonly undecided: ReadonlySet<number>
@@ -58,7 +59,7 @@ export class NamedVantages {
   #isUsed = false
   #unreached: ReadonlyMap<string | undefined, Unreached> = new Map()
 
-  /** Call it at every step, with the states as the voting processes report them. */
+  /** Takes the states as the voting processes report them. Call it at every step. */
   see(heard: readonly Process[], evidence: Evidence): void {
     const { targets, now } = evidence
     if (targets !== this.#targets) this.#isUsed = targets.some(({ check }) => check.vantages !== undefined)
@@ -141,7 +142,7 @@ function findUnreached(
 /** A success is reported at once, but a failed first probe only with the details, which can be this late. */
 const DETAILS_MS = 12_000
 
-/** Such endpoints cannot fall, so nobody needs more time. That keeps them down across a restart. */
+/** Whether all these endpoints are down. They cannot fall, so nobody needs more time. That keeps them down across a restart. */
 function isAllDown(verdicts: readonly TargetState[]): boolean {
   return verdicts.length > 0 && verdicts.every((verdict) => verdict === TargetState.down)
 }

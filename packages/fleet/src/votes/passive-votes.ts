@@ -11,7 +11,7 @@ import {
 import { NO_MARKS } from '../replication/entries/passive-marks.ts'
 import { type IndexedEndpoint, stateOn } from '../table/endpoint-index.ts'
 
-/** A process votes "down" on a passive target, and marks it. */
+/** A vote with the marks of passive targets. A process votes "down" on such a target, and marks it. */
 export interface MarkedVote extends Vote {
   /** The ids of the marked targets. */
   readonly passive: ReadonlySet<string>
@@ -57,7 +57,7 @@ export function aliveStateOn(endpoint: IndexedEndpoint, states: Uint8Array, pass
   return evaluateRule(rule, ({ target }) => ifAlive(states[positions.get(target)!]!, passive.has(target)))
 }
 
-/** An endpoint is passive if it is down, and only its passive targets keep it from being up. */
+/** Whether an endpoint is down, and only its passive targets keep it from being up. */
 export function isPassiveOn(endpoint: IndexedEndpoint, states: Uint8Array, passive: ReadonlySet<string>): boolean {
   return (
     passive.size > 0 &&

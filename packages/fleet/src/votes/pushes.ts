@@ -25,14 +25,15 @@ export type SavedPushes = Readonly<
 >
 
 /**
- * The highest `count` is the newest push. It grows with every push of a target, on any server, whatever their clocks show. It is at
- * least the time of day in milliseconds, which puts pushes in order that servers received while they could not reach each other.
+ * A push with its position in the order of all pushes. The highest `count` is the newest push. It grows with every push of a target, on any
+ * server, whatever their clocks show. It is at least the time of day in milliseconds, which puts pushes in order that servers received
+ * while they could not reach each other.
  */
 interface CountedPush extends Push {
   readonly count: number
   /** The server that received it, as `vantage/name`. */
   readonly server: string | undefined
-  /** Since its end, that server has been heard, or the target is down anyway. */
+  /** Whether since its end, that server has been heard, or the target is down anyway. */
   isOver?: boolean
   /** The next push may be late until then, because that server was lost. In milliseconds of LivedClock. */
   excusedUntil?: number
@@ -207,8 +208,9 @@ export class Pushes {
   }
 
   /**
-   * A cut hides nothing between an endpoint and the server at its own site, as long as other pushes arrive there. But the first
-   * push to arrive may also be the first sign of a repair, so the cut must go on for a while after it.
+   * Whether a cut may have hidden the next push of a target. A cut hides nothing between an endpoint and the server at its own site, as
+   * long as other pushes arrive there. But the first push to arrive may also be the first sign of a repair, so the cut must go on for a
+   * while after it.
    */
   #isHidden(push: CountedPush, sites: readonly string[], cut: Contact['lastCut']): boolean {
     const { server, takenAt = Number.NEGATIVE_INFINITY } = this.#received ?? {}
@@ -230,8 +232,9 @@ export class Pushes {
 }
 
 /**
- * A count from a clock that was ahead would beat all pushes to a server that has never seen it, until that time has come. So between
- * such a count and a right one, the ages decide. Otherwise they do not, because a saved push looks younger than it is.
+ * Whether a push is later than the known one. A count from a clock that was ahead would beat all pushes to a server that has never seen it,
+ * until that time has come. So between such a count and a right one, the ages decide. Otherwise they do not, because a saved push looks
+ * younger than it is.
  */
 function isLater(push: CountedPush, known: CountedPush, epochMs: number): boolean {
   if (push.count === known.count) return push.status < known.status

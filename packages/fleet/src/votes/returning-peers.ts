@@ -25,7 +25,7 @@ interface Presence {
 export class ReturningPeers {
   #presences: ReadonlyMap<string, Presence> = new Map()
 
-  /** Call it at every step. `now` is in milliseconds of LivedClock. */
+  /** Notes which peers have returned. Call it at every step. `now` is in milliseconds of LivedClock. */
   see(peers: readonly Peer[], { targets }: EndpointIndex, now: number, contact: Contact): void {
     // A peer that was never away is heard within two beats of the start.
     const isFirstHearing = contact.phase === 'starting' && steadyMs(contact) <= 2 * BEAT_MS

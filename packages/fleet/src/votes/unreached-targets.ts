@@ -43,7 +43,7 @@ export function isUnreached({ reached, failing }: Reach): boolean {
 /** A vantage that restarts or loses its link keeps its say for this long, so that no clients move because of that. */
 const KEPT_MS = 600_000
 
-/** With more than FEW targets or endpoints to read, each of them delays the next look by REST_MS. That keeps the main thread free. */
+/** The number of targets or endpoints above which each one delays the next pass by REST_MS. That keeps the main thread free. */
 const FEW = 200
 const REST_MS = 0.2
 
@@ -70,7 +70,10 @@ export class UnreachedTargets {
     return this.#endpoints
   }
 
-  /** Call it at every step. A server that is cut off learns nothing, and one that is starting raises no rank that it remembers. */
+  /**
+   * Finds the unreached targets again. Call it at every step. A server that is cut off learns nothing, and one that is starting raises no
+   * rank that it remembers.
+   */
   see(
     { endpointIndex: index, verdicts, contact }: Sight,
     heard: readonly Process[],

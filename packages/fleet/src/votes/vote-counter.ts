@@ -45,6 +45,7 @@ export interface Voter extends MarkedVote {
   readonly unreliable: () => readonly string[]
 }
 
+/** The votes of all vantages, with the passive targets. */
 export interface FleetVotes extends CountedVotes {
   /** The ids of the targets that are passive if `global` has them as down. */
   readonly passive: ReadonlySet<string>
@@ -183,8 +184,8 @@ export class VoteCounter {
   }
 
   /**
-   * The prober recalls each "down" from before the start, also one that the others had outvoted. Until they are heard again or a probe
-   * fails, that is no reason to change the verdict.
+   * This server's vote without the recalled "down" that others had outvoted. The prober recalls each "down" from before the start, also one
+   * that the others had outvoted. Until they are heard again or a probe fails, that is no reason to change the verdict.
    */
   #withoutOutvoted(own: Voter, { list, endpointsOf }: EndpointIndex, verdicts: KnownVerdicts): Voter {
     const wasUp = (memory: EndpointMemory): boolean => memory.isRecalled && isAlive(memory)

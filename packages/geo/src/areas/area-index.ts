@@ -16,7 +16,7 @@ export class AreaIndex {
     return this.#rules.get(matcherKey({ kind: 'asn', asn }))
   }
 
-  /** Tries the city first, then larger areas. A subdivision may be given by code or by name. */
+  /** The rule for a place. Tries the city first, then larger areas. A subdivision may be given by code or by name. */
   ofRegion({ country, continent, subdivisions, city }: Region): AreaRule | undefined {
     const ofSubdivision = subdivisions
       .map((name) => this.#rules.get(matcherKey({ kind: 'subdivision', country, name })))

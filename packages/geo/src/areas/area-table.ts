@@ -6,6 +6,7 @@ import { formatPrefix, type Prefix } from '@windrose/ip'
  */
 export type AreaTable = readonly AreaRule[]
 
+/** One entry of an area table: which clients belong to which area. */
 export interface AreaRule {
   readonly of: AreaMatcher
   /** Index into the step's areas. It may be the default one, for an exception inside another area. */
@@ -24,7 +25,7 @@ export type AreaMatcher =
   | { readonly kind: 'country'; readonly country: string }
   | { readonly kind: 'continent'; readonly continent: string }
 
-/** Prints a matcher as in a configuration: `country:DE`, `city:DE/Berlin`, `10.20.0.0/16`. */
+/** Formats a matcher as in a configuration: `country:DE`, `city:DE/Berlin`, `10.20.0.0/16`. */
 export function formatMatcher(matcher: AreaMatcher): string {
   switch (matcher.kind) {
     case 'prefix':
@@ -41,7 +42,7 @@ export function formatMatcher(matcher: AreaMatcher): string {
   }
 }
 
-/** Equal for matchers that match the same clients. */
+/** A key that is equal for matchers that match the same clients. */
 export function matcherKey(matcher: AreaMatcher): string {
   return 'name' in matcher ? formatMatcher({ ...matcher, name: foldName(matcher.name) }) : formatMatcher(matcher)
 }

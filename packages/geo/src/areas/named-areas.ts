@@ -11,7 +11,7 @@ export interface NamedAreas {
   /** Folded names by country. */
   readonly cities: ReadonlyMap<string, ReadonlySet<string>>
   readonly subdivisions: ReadonlyMap<string, ReadonlySet<string>>
-  /** Each once. */
+  /** The AS numbers, each listed once. */
   readonly asns: readonly number[]
 }
 
@@ -36,7 +36,7 @@ export function nameAreas(matchers: readonly AreaMatcher[]): NamedAreas {
   }
 }
 
-/** For maps without areas. */
+/** The empty set of names, for maps without areas. */
 export const NO_AREAS: NamedAreas = namedAreas([])
 
 function byCountry(matchers: readonly { country: string; name: string }[]): ReadonlyMap<string, ReadonlySet<string>> {

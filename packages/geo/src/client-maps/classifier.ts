@@ -34,7 +34,7 @@ export class Classifier {
   }
 }
 
-/** `others` follows from the rest. */
+/** A key that is equal for equal classes. It leaves out `others`, which follows from the rest. */
 function keyOf({ rule, view, sites, areas, endsSoon }: ClientClass): string {
   return `${rule} ${view} ${sites.join()} ${areas.join()} ${endsSoon}`
 }

@@ -1,4 +1,4 @@
-/** All tables of a configuration together take at most 512 MiB. */
+/** The most entries in all class tables of a configuration together. They then take 512 MiB. */
 export const TABLE_ENTRIES_MAX: number = 2 ** 27
 
 /**
@@ -6,7 +6,7 @@ export const TABLE_ENTRIES_MAX: number = 2 ** 27
  * districts are its classes.
  */
 export class Districts {
-  /** By profile. */
+  /** The district of each profile. */
   readonly districtOf: Int32Array
   /** By district: the one that it was split from. */
   readonly #parents: number[] = [0]

@@ -7,8 +7,9 @@ import { placeClient } from '../learnt/place-client.ts'
 import { learntAt, type MapSpec } from '../map-spec.ts'
 import type { Located } from '../places/locate.ts'
 
+/** Why a client gets the sites in its order: the route to each, and any learnt round trip that changed the order. */
 export interface ExplainedOrder {
-  /** For the sites of the client's class, in its order. */
+  /** The route to each site of the client's class, in the order of the class. */
   readonly routes: readonly (CableRoute & { readonly site: number })[]
   /** Set if learnt round trips have put another site first than distance would. */
   readonly learnt?: {

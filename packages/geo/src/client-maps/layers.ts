@@ -30,6 +30,7 @@ export function networkLayer({ asns, ...networks }: NetworkMap): ClassLayer {
   return { ...networks, hidesBelow: false, combineIn }
 }
 
+/** Whether an area of the map names an AS number. */
 export function hasNetworks({ areas = [] }: MapSpec): boolean {
   return areas.some((table) => table.some(({ of }) => of.kind === 'asn'))
 }
@@ -77,7 +78,7 @@ export function layPrefixes(prefixes: readonly LaidPrefix[]): TrieRoots & { read
   return { trie, ...roots }
 }
 
-/** Caches results: there are few distinct pairs, but each occurs at many places of a trie. Numbers are below 2^24. */
+/** Memoizes a function of two numbers below 2^24. There are few distinct pairs, but each occurs at many places of a trie. */
 export function onceForEachPair(combine: Layer['combine']): Layer['combine'] {
   const known = new Map<number, number>()
   return (below, above) => {

@@ -10,7 +10,7 @@ interface Kind {
   readonly region: number
   /** The distances of its first place; undefined if that has no coordinates. */
   readonly km: readonly number[] | undefined
-  /** By each way to choose views. */
+  /** Its view under each distinct way to choose views. */
   readonly views: readonly number[]
 }
 
@@ -20,7 +20,7 @@ interface Kind {
  * Kind 0 is that of the unknown place.
  */
 export class PlaceKinds {
-  /** By place number. */
+  /** The kind of each place, by place number. */
   readonly kindOf: Int32Array
   readonly #places: PlaceTable
   readonly #kinds: Kind[] = [{ region: 0, km: undefined, views: [] }]

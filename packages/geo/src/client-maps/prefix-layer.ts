@@ -55,7 +55,7 @@ export function prefixLayer(specs: readonly MapSpec[]): ClassLayer {
   return { trie, ...roots, hidesBelow: false, combineIn }
 }
 
-/** Each prefix once. */
+/** The distinct prefixes that areas name, each with those areas. */
 function listPrefixes(specs: readonly MapSpec[]): { readonly prefix: Prefix; readonly namings: Naming[] }[] {
   const all = new Map<string, { readonly prefix: Prefix; readonly namings: Naming[] }>()
   for (const [spec, { areas = [] }] of specs.entries()) {
@@ -70,7 +70,7 @@ function listPrefixes(specs: readonly MapSpec[]): { readonly prefix: Prefix; rea
   return [...all.values()]
 }
 
-/** The trie must have no longer prefix inside this one. */
+/** The leaf of the longest prefix that contains this one. The trie must have no longer prefix inside this one. */
 function leafAround(trie: BinaryTrie, root: number, { address }: Prefix): number {
   let reference = root
   for (let depth = 0; reference < 0; depth++)

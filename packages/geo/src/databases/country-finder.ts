@@ -12,11 +12,14 @@ import { openDatabase } from './open-database.ts'
  */
 export class CountryFinder {
   readonly #file: OpenFile
-  /** Its octets are the nodes from `#first` on. */
+  /** The part of the search tree that is in memory. Its octets are the nodes from `#first` on. */
   readonly #tree: SearchTree
   readonly #fields: FieldReader
   readonly #ipv4Start: number
-  /** The record after the first 16 bits of an IPv4 address, or 0 until it is needed. The way to it leads all over the file. */
+  /**
+   * A cache of the record that follows the first 16 bits of an IPv4 address, or 0 until it is needed. Those first steps jump all over the
+   * file.
+   */
   readonly #shortcuts = new Uint32Array(2 ** 16)
   #first = -1
 
@@ -69,9 +72,9 @@ export class CountryFinder {
   }
 }
 
-/** Writers put a node near its parent, so one read of this many serves several steps. */
+/** How many nodes are read at once. Writers put a node near its parent, so one read serves several steps. */
 const NODES_READ = 512
-/** MaxMind DB file format 2.0, "Database Metadata". */
+/** The largest size of the metadata. MaxMind DB file format 2.0, "Database Metadata". */
 const METADATA_OCTETS_MAX = 128 * 1024
 const PATHS = COUNTRY_PATHS.map(compilePath)
 
@@ -82,7 +85,7 @@ interface OpenFile {
   close(): void
 }
 
-/** Undefined if the file is of another kind. */
+/** Opens an MMDB file. Undefined if the file is of another kind. */
 function openMmdb(path: string): OpenFile | undefined {
   // Opening a pipe might never end.
   const fd = openSync(path, constants.O_RDONLY | constants.O_NONBLOCK)
@@ -97,7 +100,7 @@ function openMmdb(path: string): OpenFile | undefined {
   return undefined
 }
 
-/** A geofeed is an MMDB only in memory. */
+/** Converts a geofeed to an MMDB in memory, which is then read like a file. */
 function openGeofeed(path: string): OpenFile {
   const database = openDatabase(path)
   if ('problem' in database) throw new Error(database.problem)

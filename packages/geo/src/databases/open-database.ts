@@ -39,7 +39,7 @@ export function openDatabase(
 
 const kept = new Map<string, Database>()
 
-/** Undefined if the octets are not a table of networks. `changedAt` is in epoch milliseconds. */
+/** Converts a geofeed to a database. Undefined if the octets are not a table of networks. `changedAt` is in epoch milliseconds. */
 function openGeofeed(path: string, octets: Buffer, changedAt: number): Database | DatabaseProblem | undefined {
   const rows = readNetworkTable(octets)
   if (rows === undefined) return undefined

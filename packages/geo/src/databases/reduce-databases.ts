@@ -179,5 +179,5 @@ function pointOf({ latitude, longitude, count }: Cell): Coordinates {
   }
 }
 
-/** A degree of latitude has 111 km. */
+/** The side of a cell in degrees. A degree of latitude has 111 km. */
 const CELL_DEGREES = CELL_KM / 111

@@ -8,6 +8,7 @@ export interface Access {
   readonly gates: readonly { readonly hub: number; readonly km: number }[]
 }
 
+/** The shortest way between two points along cables. */
 export interface CableRoute {
   readonly km: number
   /** The hubs on the way; none inside a region. */
@@ -27,6 +28,7 @@ const HUBS_OF = REGIONS.map((_, region) =>
     .toArray(),
 )
 
+/** A point with the hubs of its region, which is that of the nearest hub. */
 export function accessOf(at: UnitVector): Access {
   let region = 0
   let best = Number.NEGATIVE_INFINITY

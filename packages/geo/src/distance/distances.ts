@@ -25,7 +25,7 @@ export class Distances {
   }
 }
 
-/** Thousands of services may choose among the same few sites. */
+/** The cable routes to a point. They are memoized, because thousands of services may choose among the same few sites. */
 function routesTo(point: UnitVector): CableRoutes {
   const key = point.join()
   if (known.size > KNOWN_MAX) known.clear()

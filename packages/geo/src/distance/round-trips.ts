@@ -4,7 +4,10 @@ export type Corrections = ReadonlyMap<number, { readonly ms: number; readonly vo
 /** The first guess of a round trip: light in fibre, with the usual detours. */
 export const MS_PER_KM = 0.016
 
-/** Another site must be faster than the nearest by both. So noise does not move clients from one map to the next. */
+/**
+ * By how much another site must beat the nearest, both in milliseconds and as a share. So noise does not move clients from one map to the
+ * next.
+ */
 const MARGIN_MS = 5
 const MARGIN_SHARE = 0.1
 
@@ -51,6 +54,7 @@ export function orderByRoundTrip(
   return hasMoved
 }
 
+/** The median. For an even count it is the mean of the two middle values. */
 export function median(values: readonly number[]): number {
   const sorted = Float64Array.from(values).sort()
   return (sorted[(sorted.length - 1) >> 1]! + sorted[sorted.length >> 1]!) / 2

@@ -12,7 +12,7 @@ export interface PlacedSite extends Coordinates {
 /** The sites of one client map. */
 export interface MeasuredSites {
   readonly sites: readonly PlacedSite[]
-  /** Left out, distances are great circles. */
+  /** Whether distances follow the cables. By default they are great circles. */
   readonly isAlongCables?: boolean
 }
 

@@ -29,7 +29,7 @@ interface Branch {
 export class SiteOrder {
   readonly #spec: OrderSpec
   readonly #distances: SiteDistances
-  /** Sorted again for each client. */
+  /** The columns of this map's sites. They are sorted again for each client. */
   readonly #columns: number[]
   /** By column: the groups of its site. */
   readonly #groupsOf: ReadonlyMap<number, readonly number[]>

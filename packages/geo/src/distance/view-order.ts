@@ -9,12 +9,13 @@ export interface ViewSpec {
   readonly nearest: readonly PlacedVantage[]
 }
 
+/** A vantage with its coordinates. */
 export interface PlacedVantage extends Coordinates {
   /** Row of the health table, 1 or more. */
   readonly view: number
 }
 
-/** All clients have the global view. */
+/** The spec under which all clients have the global view. */
 export const GLOBAL_VIEW: ViewSpec = { countries: [], nearest: [] }
 
 /** Finds the view of a client. Make one object for a map. */

@@ -33,7 +33,9 @@ export interface TableProblem {
 /** Whether the second column of a table without a header has sites, not countries. It gets the cells of the first rows. */
 type SiteTest = (cells: readonly string[]) => boolean
 
+/** The largest size of a network table: 64 MiB. */
 export const TABLE_OCTETS_MAX: number = 64 << 20
+/** The most rows of a network table. */
 export const ROWS_MAX = 500_000
 
 /**
@@ -97,7 +99,7 @@ export function withoutTableComments(text: string, areSites: SiteTest): string |
   return [...head, ...(lines.length > start.skipped ? [bare] : [])].join('\n')
 }
 
-/** Only in a geofeed may a comment follow the data (RFC 8805 section 2.1). */
+/** Whether the table is a geofeed. Only there may a comment follow the data (RFC 8805 section 2.1). */
 function isGeofeed({ hasHeader, columns }: Start): boolean {
   return !hasHeader && columns.sites === undefined
 }
@@ -112,7 +114,7 @@ interface Start {
   readonly hasHeader: boolean
 }
 
-/** The header or the first network must be within so many octets. */
+/** How far into the file the header or the first network may begin, in octets. */
 const HEAD_OCTETS = 1 << 16
 
 function findStart(head: string, areSites: SiteTest): Start | undefined {
@@ -154,7 +156,7 @@ function columnsOf(cells: readonly string[]): Columns | undefined {
   return columns.prefix !== undefined && cells.filter((cell) => cell !== '').length > 1 ? columns : undefined
 }
 
-/** `convert` gets each record at once, so that a long table is in memory in one form only. */
+/** Splits a table into rows. `convert` gets each record at once, so that a long table is in memory in one form only. */
 function split<Row>(
   text: string,
   { delimiter, hasInfixComments }: { readonly delimiter: string; readonly hasInfixComments: boolean },

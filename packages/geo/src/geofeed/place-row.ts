@@ -60,7 +60,7 @@ export function placeRow(
   }
 }
 
-/** Spreadsheets in many countries write a decimal comma. */
+/** Reads a latitude or longitude. Spreadsheets in many countries write a decimal comma. */
 function readDegrees(text: string): number {
   return text === '' ? Number.NaN : Number(text.replace(',', '.').replace('\u2212', '-'))
 }
@@ -79,7 +79,7 @@ function readCountry(text: string): string | undefined {
   return codesByName.get(plainName(text))
 }
 
-/** A cell in a message: short, and without control characters. */
+/** Quotes a cell for a message: short, and without control characters. */
 export function quote(cell: string): string {
   return JSON.stringify(cell.slice(0, 60))
 }

@@ -9,20 +9,21 @@ import type { PlacedClient } from './place-client.ts'
 
 interface Network {
   readonly groups: readonly string[]
-  /** By site. */
+  /** The distance to each site. */
   readonly km: Float64Array
   readonly samples: number[][]
 }
 
+/** What was learnt from the samples: the rows of the map, and how well it does. */
 export interface Lesson {
   readonly rows: readonly LearntRow[]
   readonly networks: number
-  /** How a map from the other four fifths does for the networks that were kept back. */
+  /** A cross-validation: how a map learnt from four fifths of the networks does for the other fifth. */
   readonly trial: {
     readonly networks: number
-    /** Those that the map sends elsewhere, and that have measured both sites. */
+    /** How many of them the map sends elsewhere, among those that have measured both sites. */
     readonly moved: number
-    /** The mean over all networks that were kept back; below 0 if the map is worse than distance. */
+    /** The mean gain over all networks that were kept back; below 0 if the map is worse than distance. */
     readonly gainMs: number
   }
 }
@@ -36,7 +37,7 @@ export class Learner {
   readonly #sites: readonly string[]
   readonly #distances: Distances
   readonly #place: (network: Address) => PlacedClient | undefined
-  /** Undefined: no database places it. */
+  /** The networks that have sent samples. The value is undefined if no database places the network. */
   readonly #networks = new Map<string, Network | undefined>()
 
   constructor(
@@ -49,7 +50,7 @@ export class Learner {
     this.#place = place
   }
 
-  /** Keeps only the network of the address. Returns why the sample is not used, if it is not. */
+  /** Adds a sample, and keeps only the network of its address. Returns why the sample is not used, if it is not. */
   add(client: Address, site: string, ms: number): 'unknown site' | 'unplaced' | 'too many networks' | undefined {
     const position = this.#sites.indexOf(site)
     if (position < 0) return 'unknown site'
@@ -118,8 +119,9 @@ export class Learner {
 type Votes = readonly number[]
 
 /**
- * A slow last mile delays all sites of a network alike, and is often larger than the differences between them. So each network with
- * several sites is moved to the level of its group: one step of Tukey's median polish.
+ * Removes the delay of each network's last mile from its votes. A slow last mile delays all sites of a network alike, and is often larger
+ * than the differences between them. So each network with several sites is moved to the level of its group: one step of Tukey's median
+ * polish.
  */
 function withoutLastMiles(networks: readonly Votes[], bySite: readonly (readonly number[])[]): readonly Votes[] {
   const usual = bySite.map(median)
@@ -130,12 +132,13 @@ function withoutLastMiles(networks: readonly Votes[], bySite: readonly (readonly
   })
 }
 
-/** Always the same fifth, whatever the order of the samples. */
+/** Whether a network is kept back for validation. It is always the same fifth, whatever the order of the samples. */
 function isKeptBack(network: string): boolean {
   return hash('sha256', network, 'buffer').readUInt32BE() % 5 === 0
 }
 
+/** The most networks that a `Learner` keeps. */
 export const NETWORKS_MAX = 1_000_000
 const SAMPLES_MAX = 31
-/** No way around the earth saves more. So a liar among the networks that were kept back weighs like one honest network. */
+/** The most that one network counts in the validation. No detour saves more, so a liar weighs no more than one honest network. */
 const GAIN_MAX_MS = 200

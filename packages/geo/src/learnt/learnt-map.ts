@@ -3,11 +3,11 @@ import type { Corrections } from '../distance/round-trips.ts'
 
 /** What `windrose learn` found out, for the sites of one configuration. Plain data. */
 export interface LearntMap {
-  /** Of the file. */
+  /** The hash of the file. */
   readonly hash: string
   /** Epoch milliseconds from which it is too old to be used. */
   readonly until: number
-  /** By the name of the group: `AS4134/CN`, or a /20 or /40. */
+  /** The corrections, by the name of the group: `AS4134/CN`, or a /20 or /40. */
   readonly groups: ReadonlyMap<string, Corrections>
 }
 
@@ -19,9 +19,11 @@ export interface LearntRow {
   readonly votes: number
 }
 
-/** A group reveals nothing about a site with fewer networks: a few liars would decide, and people could be told apart. */
+/** The fewest networks that a group needs for a site. With fewer, a few liars would decide, and people could be told apart. */
 export const VOTES_MIN = 9
+/** How long a learnt map is used after it was made. */
 export const LEARNT_LIFE_MS: number = 14 * 86_400_000
+/** The most rows of a learnt map. */
 export const LEARNT_ROWS_MAX = 500_000
 
 /** The groups of a client, the widest first. */
@@ -31,17 +33,18 @@ export function groupsOf(address: Address, asn: number | undefined, country: str
   return asn === undefined || !country ? [prefix] : [providerGroup(asn, country), prefix]
 }
 
+/** The name of the group of one provider's clients in one country, such as `AS4134/CN`. */
 export function providerGroup(asn: number, country: string): string {
   return `AS${asn}/${country}`
 }
 
-/** Undefined for a group that is a prefix. */
+/** The AS number in the name of a group; undefined for a group that is a prefix. */
 export function asnOf(group: string): number | undefined {
   const [, asn] = /^AS(\d{1,10})\/[A-Z]{2}$/.exec(group) ?? []
   return asn === undefined ? undefined : Number(asn)
 }
 
-/** `sites` are the names of the sites, by index. Rows of other sites are left out. */
+/** Indexes the rows of a learnt map by group and site. `sites` are the names of the sites, by index. Rows of other sites are left out. */
 export function groupRows(rows: readonly LearntRow[], sites: readonly string[]): LearntMap['groups'] {
   const indexes = new Map(sites.map((name, index) => [name, index]))
   const groups = new Map<string, Map<number, { ms: number; votes: number }>>()
@@ -52,6 +55,7 @@ export function groupRows(rows: readonly LearntRow[], sites: readonly string[]):
   return new Map(groups.entries().filter(([, corrections]) => corrections.size > 1))
 }
 
+/** Formats the file of a learnt map. `madeAt` is in epoch milliseconds. */
 export function formatLearnt(rows: readonly LearntRow[], madeAt: number): string {
   const lines = rows.map(({ group, site, ms, votes }) => `${group},${site},${ms},${votes}\n`)
   return `${TITLE}${new Date(madeAt).toISOString()}\n${HEAD}\n${lines.join('')}`

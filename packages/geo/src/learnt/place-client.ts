@@ -3,9 +3,10 @@ import type { Coordinates } from '../distance/great-circle.ts'
 import type { Located } from '../places/locate.ts'
 import { groupsOf } from './learnt-map.ts'
 
+/** Where a client is, and the groups of a learnt map that it belongs to. */
 export interface PlacedClient {
   readonly at: Coordinates
-  /** The widest first. */
+  /** The names of its groups, the widest first. */
   readonly groups: readonly string[]
 }
 

@@ -4,11 +4,11 @@ import { MmdbData, type MmdbRecord } from './data.ts'
 /** The content of an MMDB file. */
 export interface MmdbContent {
   readonly databaseType: string
-  /** Seconds since 1970. */
+  /** When the database was built, in seconds since 1970. */
   readonly buildEpoch: number
   readonly ipVersion: 4 | 6
   readonly recordSize: 24 | 28 | 32
-  /** The longest prefix wins. In a file for IP version 6, IPv4 prefixes are below ::/96. */
+  /** The prefixes with their records. The longest prefix wins. In a file for IP version 6, IPv4 prefixes are below ::/96. */
   readonly entries: readonly { readonly prefix: Prefix; readonly record: MmdbRecord }[]
   /** IPv6 prefixes that point to the IPv4 tree, like ::ffff:0:0/96 and 2002::/16 in MaxMind's files. */
   readonly ipv4Aliases?: readonly Prefix[]

@@ -1,5 +1,6 @@
 /** The values that a record of an MMDB file can have. */
 export type MmdbValue = string | number | boolean | readonly MmdbValue[] | MmdbRecord
+/** A record of an MMDB file: a map of named values. */
 export interface MmdbRecord {
   readonly [key: string]: MmdbValue
 }
@@ -32,7 +33,7 @@ export class MmdbData {
     return offset
   }
 
-  /** A map whose values the given functions add, in this order. */
+  /** Adds a map whose values the given functions add, in this order. */
   addMap(entries: readonly (readonly [key: string, addValue: () => void])[]): void {
     this.#control(Type.map, entries.length)
     for (const [key, addValue] of entries) {
@@ -90,7 +91,7 @@ export class MmdbData {
     }
   }
 
-  /** Types above 7 take an extra octet; sizes of 29 and more take one to three more octets. */
+  /** Writes the control octets of a value. Types above 7 take an extra octet; sizes of 29 and more take one to three more octets. */
   #control(type: number, size: number): void {
     const inControl = size < 29 ? size : size < 285 ? 29 : size < 65821 ? 30 : 31
     this.#write([((type > 7 ? 0 : type) << 5) | inControl])

@@ -68,12 +68,13 @@ export function openDatabaseOctets(
   }
 }
 
-/** The tree is followed by zero octets. If they are missing, the tree does not have the length that the metadata declares. */
+/** Whether zero octets follow the tree. If they are missing, the tree does not have the length that the metadata declares. */
 function hasSeparator(tree: SearchTree): boolean {
   const end = dataStart(tree)
   return tree.octets.subarray(end - 16, end).every((octet) => octet === 0)
 }
 
+/** The first line of an error's message. */
 export function oneLine(error: unknown): string {
   return (error instanceof Error ? error.message : String(error)).split('\n')[0]!
 }

@@ -165,6 +165,7 @@ export class FieldReader {
 /** A path with its keys already encoded as octets. */
 export type CompiledPath = readonly (Uint8Array | number)[]
 
+/** Encodes the keys of a path once, so that lookups compare octets. */
 export function compilePath(path: FieldPath): CompiledPath {
   return path.map((step) => (typeof step === 'number' ? step : new TextEncoder().encode(step)))
 }
@@ -188,5 +189,5 @@ const UTF8 = new TextDecoder()
 const POINTER_BASE = [0, 2048, 526336, 0] as const
 const LONG_SIZE = [0, 29, 285, 65821] as const
 
-/** Real files are never nested this deep; a damaged file must not exhaust the stack. */
+/** The deepest nesting that is read. Real files stay below it, and a damaged file must not exhaust the stack. */
 const NESTING_MAX = 32

@@ -16,10 +16,12 @@ export interface Metadata {
   readonly ipVersion: number
 }
 
+/** The part of the `maxmind` library's reader that is used here. */
 export interface MmdbReader {
   readonly metadata: Metadata
   /** The record of an address, null if there is none, and the length of its prefix. */
   getWithPrefixLength(address: string): [unknown, number]
 }
 
+/** The library's reader, typed for records of any schema. */
 export const MmdbReader: new (octets: Buffer) => MmdbReader = maxmind.Reader

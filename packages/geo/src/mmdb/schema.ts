@@ -14,12 +14,13 @@ export interface Schema {
   readonly fields: Readonly<Record<DatabaseField, readonly FieldPath[]>>
 }
 
+/** The kinds of data that a database may have for an address. */
 export type DatabaseField =
   'latitude' | 'longitude' | 'radius' | 'country' | 'continent' | 'subdivision' | 'city' | 'asn' | 'organisation'
 
 /**
- * Kilometres. A record with this accuracy radius or a larger one is reliable for its country at most: its clients may be nearer
- * to any site of the continent, and its city is a guess.
+ * The accuracy radius, in kilometres, from which a record is reliable for its country at most. Its clients may be nearer to any site of the
+ * continent, and its city is a guess.
  */
 export const VAGUE_KM = 500
 
@@ -29,8 +30,9 @@ export const CELL_KM = 500
 /** The only country whose subdivisions a reduced database keeps. */
 export const STATES_COUNTRY = 'US'
 
-/** The type of a reduced database is that of its source, and these two. The last one alone says that it has cells. */
+/** The suffix in the type of a reduced database that says it keeps the states of the US. */
 export const STATES_SUFFIX = '-States'
+/** The last suffix in the type of a reduced database. It says that the points stand for cells. */
 export const CELLS_SUFFIX = '-Cells'
 
 /**
@@ -62,13 +64,13 @@ export function fieldAt(record: unknown, path: FieldPath): unknown {
   return value
 }
 
-/** A finite number, or one written as a string. */
+/** Converts a field that is a number, or a number written as a string. NaN for anything else. */
 export function toNumber(value: unknown): number {
   if (typeof value === 'number') return value
   return typeof value === 'string' && value.trim() !== '' ? Number(value) : Number.NaN
 }
 
-/** An AS number: 15169, '15169' or 'AS15169'. */
+/** Converts a field to an AS number. It may be 15169, '15169' or 'AS15169'. */
 export function toAsn(value: unknown): number {
   return toNumber(typeof value === 'string' ? value.replace(/^AS/i, '') : value)
 }
@@ -86,7 +88,7 @@ export const COUNTRY_PATHS: readonly FieldPath[] = [
   ['registered_country', 'iso_code'],
 ]
 
-/** MaxMind and DB-IP nest their fields; IPinfo and ip-location-db do not. */
+/** The paths at which the vendors keep each field. MaxMind and DB-IP nest their fields; IPinfo and ip-location-db do not. */
 const CANDIDATES: readonly {
   readonly field: DatabaseField
   readonly paths: readonly FieldPath[]

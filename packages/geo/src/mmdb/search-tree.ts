@@ -12,7 +12,7 @@ export interface SearchTree {
   readonly ipVersion: number
 }
 
-/** The metadata follows the last occurrence of these octets. */
+/** The octets that mark the metadata: it follows their last occurrence. */
 export const METADATA_MARKER: Buffer = Buffer.from('\xab\xcd\xefMaxMind.com', 'latin1')
 
 /** Zero octets between the tree and the data. */

@@ -3,11 +3,12 @@ import type { Database } from './database.ts'
 import { afterZeros, ipv4Start, readRecord, type SearchTree } from './search-tree.ts'
 
 /**
- * Longer prefixes of a database are merged into these: resolvers do not cache by longer ones, and no database is reliable below.
+ * The longest prefixes that a client map tells apart. Longer prefixes of a database are merged into these: resolvers do not cache by longer
+ * ones, and no database is reliable below.
  */
 const COARSEST = { ipv4: 24, ipv6: 56 } as const
 
-/** In a reduced database, subtrees of up to so many levels may have several parents. The limit bounds later walks of the trie. */
+/** The most levels of a subtree that has several parents in a reduced database. The limit bounds later walks of the trie. */
 export const SHARED_HEIGHT_MAX = 6
 
 /**

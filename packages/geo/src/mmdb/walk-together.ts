@@ -8,7 +8,7 @@ export interface NumberedSpace extends TrieRoots {
 /** The spaces to walk. A map of the world that is left out has one district, 0. */
 export interface WalkedSpace {
   readonly places: NumberedSpace
-  /** Left out: every address is in network 0. */
+  /** The network of each address. By default every address is in network 0. */
   readonly networks?: NumberedSpace | undefined
   /** Two maps of the world, such as before and after a change; the same object if the map does not change. */
   readonly before?: Uint32Array | undefined
@@ -65,7 +65,7 @@ class Walk {
     else this.#walkTwo(places, networks, 0, this.#leaf(this.#before), this.#leaf(this.#after))
   }
 
-  /** `leaf` is that of the part's first address. */
+  /** Walks a part of the space that has one leaf in the map of the world. `leaf` is that of the part's first address. */
   #walkOne(place: number, network: number, depth: number, leaf: number): void {
     const isWhole = leafLength(leaf) <= depth
     if (isWhole && place >= 0 && network >= 0) {
@@ -98,7 +98,7 @@ class Walk {
     return words === undefined ? 0 : findLeaf(words, this.#octets, 0, this.#family)
   }
 
-  /** Both halves of a leaf are the leaf itself. */
+  /** One half of a reference in the trie of places. Both halves of a leaf are the leaf itself. */
   #place(reference: number, bit: number): number {
     return reference < 0 ? this.#places.half(reference, bit) : reference
   }

@@ -15,9 +15,10 @@ export interface AllNetworks extends NumberedSpace {
   readonly list: readonly Network[]
 }
 
+/** An autonomous system: its number and its owner. */
 export interface Network {
   readonly asn: number
-  /** As in the first of its records, in the order of addresses; empty if that has no name. */
+  /** The name in the first of its records, in the order of addresses; empty if that has no name. */
   readonly organisation: string
 }
 

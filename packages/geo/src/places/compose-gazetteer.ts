@@ -5,14 +5,14 @@ import { type CountryNames, type Gazetteer, type NamedPoint, plainName } from '.
 
 /** An entry of ISO 3166-2. */
 export interface Subdivision {
-  /** Such as US-CA. */
+  /** The ISO 3166-2 code, such as US-CA. */
   readonly code: string
   /** The code of the country or of the larger subdivision. */
   readonly parent: string
   readonly names: readonly string[]
 }
 
-/** So many cities are kept: those with the most networks. */
+/** How many cities the gazetteer keeps. It takes those with the most networks. */
 const CITIES_MAX = 40_000
 
 /**
@@ -85,7 +85,7 @@ interface Sum {
   count: number
 }
 
-/** Sources differ in whether a name says what kind of region it is. */
+/** A key for matching the names of regions. Sources differ in whether a name says what kind of region it is. */
 function regionKey(name: string): string {
   return plainName(name.replace(/\[.*/, '').replace(KINDS, '')).replace(/sk(iy|y|aya)$/, '')
 }

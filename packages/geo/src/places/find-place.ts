@@ -62,7 +62,7 @@ const CITY_CODES: Readonly<Record<string, string>> = Object.fromEntries(
     .map((pair) => pair.split(':')),
 )
 
-/** The largest first. The gazetteer only ranks cities within a country, so sizes are estimated by Zipf's law. */
+/** The cities with a name. The largest first. The gazetteer only ranks cities within a country, so sizes are estimated by Zipf's law. */
 function citiesCalled(name: string): NamedPlace[] {
   const wanted = plainName(name)
   const found = Object.entries(gazetteer()).flatMap(([country, { cities }]) =>

@@ -8,13 +8,13 @@ export type NamedPoint = readonly [name: string, latitude: number, longitude: nu
 
 /** The points of a country's regions and cities. */
 export interface CountryNames {
-  /** By the part of the ISO 3166-2 code after the hyphen. The name is empty if the point is that of a larger region. */
+  /** The regions, by the part of the ISO 3166-2 code after the hyphen. The name is empty if the point is that of a larger region. */
   readonly regions: Record<string, NamedPoint>
-  /** The cities with the most networks come first. */
+  /** The cities, beginning with those that have the most networks. */
   readonly cities: NamedPoint[]
 }
 
-/** By country code. */
+/** The points of regions and cities, by country code. */
 export type Gazetteer = Record<string, CountryNames>
 
 /** A name without case, accents, spaces and punctuation: geofeeds write "Sao Paulo" and "São Paulo". */
@@ -30,7 +30,7 @@ export function namesOfCity(city: string): string[] {
   return [...new Set([city, city.replace(ADDITION, '')])].map(plainName)
 }
 
-/** As in Frankfurt am Main, Newcastle upon Tyne, Quebec City. */
+/** The part of a city's name that people leave out, as in Frankfurt am Main, Newcastle upon Tyne and Quebec City. */
 const ADDITION = / (?:am |an der |upon |\(|City$).*/
 
 /** What the gazetteer knows of a geofeed's entry. */
@@ -72,7 +72,10 @@ function nearestInside(cities: readonly NamedPoint[], region: NamedPoint): Named
     .sort((a, b) => kmTo(a) - kmTo(b))[0]
 }
 
-/** Where the parts are unknown, a city that is further from the middle of the region is another one of the same name. */
+/**
+ * How far from the middle of its region a city may be. Where the parts are unknown, a city that is further from the middle of the region is
+ * another one of the same name.
+ */
 const REGION_KM = 1000
 
 /** The country of the nearest city. Near a border it may be the wrong one. */

@@ -16,7 +16,10 @@ export interface KnownNames {
   readonly asns: ReadonlySet<number>
 }
 
-/** Reads all records once instead of walking the addresses, which is much faster than compiling a map. */
+/**
+ * Finds which of the named cities, subdivisions and AS numbers the databases have. Reads all records once instead of walking the addresses,
+ * which is much faster than compiling a map.
+ */
 export function knownNames(databases: readonly Database[], named: NamedAreas): KnownNames {
   const cities = new Map(named.cities.keys().map((country) => [country, new Map<string, string>()]))
   const subdivisions = new Map(named.subdivisions.keys().map((country) => [country, new Map<string, string>()]))

@@ -10,7 +10,7 @@ import { compileField } from './region-table.ts'
 
 /** The networks of addresses, for the AS numbers that areas name. */
 export interface NetworkMap extends TrieRoots {
-  /** Leaves are 1 + the index of an AS number; 0 for all other networks. */
+  /** The trie of networks. A leaf is 1 + the index of an AS number, or 0 for all other networks. */
   readonly trie: BinaryTrie
   readonly asns: readonly number[]
 }
@@ -33,7 +33,7 @@ export function mapNetworks(databases: readonly Database[], asns: readonly numbe
   return { trie, asns, ...walked.copyLeaves({ ipv4, ipv6 }, numbers, trie) }
 }
 
-/** During the walk, an AS that no area names is not the same as no AS: the next database is not asked. */
+/** The leaf for an AS that no area names. It differs from no AS during the walk, because the next database is then not asked. */
 const UNNAMED = 1
 const FIRST_NAMED = 2
 

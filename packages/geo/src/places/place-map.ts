@@ -14,10 +14,10 @@ import { PlaceTable } from './place-table.ts'
  * It is made once for a set of databases; every client map is compiled from it.
  */
 export interface PlaceMap extends TrieRoots {
-  /** Leaves are place numbers; 0 stands for an unknown place. */
+  /** The trie of places. A leaf is a place number; 0 stands for an unknown place. */
   readonly trie: BinaryTrie
   readonly places: PlaceTable
-  /** Of what the databases say, whatever their paths and times. */
+  /** A hash of what the databases say, whatever their paths and times. */
   readonly hash: string
   /** The networks of the AS numbers that areas name; undefined if they name none. */
   readonly networks: NetworkMap | undefined

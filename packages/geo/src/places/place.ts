@@ -4,7 +4,7 @@ import { type DatabaseField, fieldAt, type Schema, toAsn, toNumber, VAGUE_KM } f
 
 /** The data that a database has for an address. */
 export interface Place {
-  /** Undefined when the client cannot be placed. */
+  /** The point of the client; undefined if it cannot be placed. */
   readonly coordinates: Coordinates | undefined
   /** Whether the coordinates come from the record or stand for its whole country. */
   readonly from: 'record' | 'country' | 'nothing'
@@ -49,8 +49,8 @@ export function readPlace(schema: Schema, record: unknown): Place {
 }
 
 /**
- * True for coordinates that a client can have. Some databases use 0, 0 for unknown: nobody lives there, and sites around the Gulf
- * of Guinea must not become the nearest for all these clients.
+ * Whether a client can have these coordinates. Some databases use 0, 0 for unknown: nobody lives there, and sites around the Gulf of Guinea
+ * must not become the nearest for all these clients.
  */
 export function isPlaced(latitude: number, longitude: number): boolean {
   return Math.abs(latitude) <= 90 && Math.abs(longitude) <= 180 && (latitude !== 0 || longitude !== 0)

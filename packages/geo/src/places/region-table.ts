@@ -11,9 +11,9 @@ export interface Region {
   readonly country: string
   /** The two-letter code as in the databases, otherwise the one of the country; '' if unknown. */
   readonly continent: string
-  /** Folded: the code and the name of the first-level subdivision. */
+  /** The code and the name of the first-level subdivision, as `foldPlaceName` writes them. */
   readonly subdivisions: readonly string[]
-  /** Folded; '' for none. */
+  /** The name of the city, as `foldPlaceName` writes it; '' for none. */
   readonly city: string
 }
 
@@ -66,6 +66,7 @@ export class RegionTable {
   }
 }
 
+/** The compiled paths at which a database may have a field. */
 export function compileField(schema: Schema, field: DatabaseField): CompiledPath[] {
   return schema.fields[field].map(compilePath)
 }

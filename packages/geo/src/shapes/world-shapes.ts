@@ -167,5 +167,5 @@ export const WORLD_SHAPES: Readonly<Record<string, string>> = {
   ZW: 'M5604 794l-49-7-8-14-25-8-8-17 2-19-11-2-1-13-25-19-21-61 46 6 25-38 23-12 5-20 15-10 24-2 1 13 20 1 44 24-3 58-9 20 5 36-14 24-4 22-32 38z',
 }
 
-/** Units from 180 degrees west to 180 degrees east. */
+/** The width of the map from 180 degrees west to 180 degrees east, in its own units. */
 export const WORLD_WIDTH = 9600

@@ -12,20 +12,23 @@ import {
 } from '@windrose/steering'
 import { treeOf } from '../pools.ts'
 
-/** The clients of a service that depend on the same pools. Only fences set them apart: all else chooses among these pools. */
+/**
+ * The clients of a service that depend on the same pools. Only fences divide clients into such groups, because every other step chooses
+ * among these pools.
+ */
 export interface Dependants {
   readonly service: Service
   /** The area whose fence holds them, such as `country:DE`. */
   readonly area: string | undefined
   readonly clients: readonly ClientClass[]
-  /** With those of nested services and of `on_all_down`. */
+  /** The pools that these clients can get, with those of nested services and of `on_all_down`. */
   readonly pools: readonly ReachedPool[]
   /** The families that they get while all is up. The first is the one that every client needs. */
   readonly families: readonly Family[]
   /** How many of the services on their way send both families to one site. */
   readonly sameSite: 'all' | 'some' | 'none'
   readonly isNested: boolean
-  /** One answer may have addresses of several sites. Each gets a part of its load, and spill cannot take that away. */
+  /** Whether one answer may have addresses of several sites. Each gets a part of the load, and spill cannot take that away. */
   readonly mixesSites: boolean
 }
 
@@ -52,7 +55,7 @@ export function kindsOf(service: Service, maps: readonly ClientMap[]): readonly 
   ])
 }
 
-/** Each kind of client, as if a site were its nearest. */
+/** The representative classes of a service, each changed so that this site is its nearest. */
 export function kindsAt(service: Service, maps: readonly ClientMap[], site: number): readonly ClientClass[] {
   const others = classesOf(service, maps).find(({ sites }) => sites[0] === site)?.others
   return kindsOf(service, maps).map((kind) => ({ ...kind, sites: [site], others }))
@@ -76,10 +79,10 @@ export function listDependants(service: Service, classes: readonly ClientClass[]
   return dependants
 }
 
-/** A new configuration, and a change of a source, make new services. */
+/** The memoized results of `listDependants`. A new configuration, and a change of a source, make new services. */
 const listed = new WeakMap<Service, { classes: readonly ClientClass[]; dependants: readonly Dependants[] }>()
 
-/** The order of sites and the view do not decide which pools a client can get. */
+/** Groups client classes by their areas. The order of sites and the view do not decide which pools a client can get. */
 function splitByAreas(classes: readonly ClientClass[]): readonly (readonly ClientClass[])[] {
   const known = split.get(classes)
   if (known !== undefined) return known
@@ -94,7 +97,7 @@ function splitByAreas(classes: readonly ClientClass[]): readonly (readonly Clien
 
 const split = new WeakMap<readonly ClientClass[], readonly (readonly ClientClass[])[]>()
 
-/** `key` is equal for clients with the same fences. */
+/** Follows a client through a service to all pools that it can get. `key` is equal for clients with the same fences. */
 function follow(service: Service, client: ClientClass): Omit<Dependants, 'clients'> & { readonly key: string } {
   const pools: ReachedPool[] = []
   const services: Service[] = []

@@ -5,17 +5,18 @@ import { spills, treeOf } from '../pools.ts'
 import { classesOf, type Dependants, listDependants } from './dependants.ts'
 import { noticesFailure } from './loss.ts'
 
+/** The parts of a configuration that predictions of losses read. */
 export type PredictedConfiguration = Pick<Configuration, 'services' | 'sites' | 'endpoints'> &
   Partial<Pick<Configuration, 'unsteered' | 'steeredTargets'>>
 
 /** Who depends on what, in one configuration. Only services that a name is steered to have clients. */
 export interface DependencyIndex {
   readonly all: readonly Dependants[]
-  /** By the name of their service. */
+  /** The dependants, by the name of their service. */
   readonly byService: ReadonlyMap<string, readonly Dependants[]>
-  /** By site: those that can get an endpoint there. */
+  /** By site: the dependants that can get an endpoint there. */
   readonly bySite: readonly (readonly Dependants[])[]
-  /** By the service in whose `pools` it is written, then by the name of its site. */
+  /** The pools that clients can get: by the service in whose `pools` each is written, then by the name of its site. */
   readonly pools: ReadonlyMap<string, ReadonlyMap<string, UsedPool>>
   /** The rows of the endpoints that no check takes down, and those who can get one. */
   readonly unchecked: { readonly rows: ReadonlySet<number>; readonly users: ReadonlySet<Dependants> }
@@ -35,7 +36,7 @@ export interface UsedPool {
   spillsFreely: boolean
 }
 
-/** Made once for each configuration and its client maps. */
+/** Builds the dependency index of a configuration and its client maps. The result is memoized. */
 export function indexDependencies(configuration: PredictedConfiguration, maps: readonly ClientMap[]): DependencyIndex {
   const known = indexed.get(configuration)
   if (known?.maps === maps) return known.index

@@ -11,8 +11,9 @@ export interface Bottleneck {
   readonly limit: number
 }
 
+/** The result of `fillSites`. */
 export interface FilledSites {
-  /** By site. */
+  /** The load of each site. */
   readonly loads: readonly number[]
   readonly bottlenecks: readonly Bottleneck[]
 }

@@ -25,7 +25,7 @@ export interface LossState {
   readonly health: HealthTable
   /** Whether a check takes the endpoint in this row down when it fails. */
   readonly isChecked: (row: number) => boolean
-  /** No endpoint is forced up, which saves looking for one in every pool. */
+  /** Whether it is known that no endpoint is forced up, which saves looking for one in every pool. */
   readonly isUnforced?: boolean
   /** Called with the number of decisions that are about to be made. */
   readonly spend?: (decisions: number) => void
@@ -91,8 +91,8 @@ export function findSupport(
 }
 
 /**
- * An endpoint without a check that fails in a loss, and may stay in the answers. One on standby, or of a last resort, is in no
- * answer while others serve.
+ * Finds an endpoint without a check that fails in a loss, and may stay in the answers. One on standby, or of a last resort, is in no answer
+ * while others serve.
  */
 export function findUnnoticed(dependants: Dependants, state: LossState, loss: Loss): Endpoint | undefined {
   if (loss.how !== 'failure') return undefined
@@ -133,6 +133,7 @@ export function listReliedOn(dependants: Dependants, state: LossState, loss: Los
   return sites
 }
 
+/** Whether an override forces the endpoint up, so that it stays healthy when it fails. */
 export function isForcedUp(cell: EndpointHealth): boolean {
   return isHealthy(cellAfter(NO_LOSS, cell))
 }
@@ -148,7 +149,7 @@ function isInSomeView(health: HealthTable, row: number, is: (cell: EndpointHealt
   return false
 }
 
-/** Healthy for every client, in every view. */
+/** Whether an endpoint stays healthy after a loss for every client, in every view. */
 function isSolid({ pool }: ReachedPool, { index }: Endpoint, health: HealthTable, loss: Loss): boolean {
   return !isTaken(loss, pool.site, index) && !isInSomeView(health, index, isShaky)
 }

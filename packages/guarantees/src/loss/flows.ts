@@ -18,12 +18,15 @@ export interface Flow {
   readonly spills: boolean
   /** Whether all of it does, and for any other site of its choice. */
   readonly spillsFreely: boolean
-  /** Of all clients that it may belong to. */
+  /** The site choices of all clients that this load may belong to. */
   readonly choices: readonly Choices[]
   readonly users: (readonly Dependants[])[]
 }
 
-/** Answers are counted by pool, so the load of a pool may belong to any clients that can get it. Pools that are alike make one flow. */
+/**
+ * Turns the measured load of pools into flows. Answers are counted by pool, so the load of a pool may belong to any clients that can get
+ * it. Pools that are alike make one flow.
+ */
 export function listFlows(index: DependencyIndex, loads: readonly PoolLoad[], health: HealthTable, loss: Loss): Flow[] {
   const known = new Map<Dependants, { readonly key: string; readonly choices: Choices }>()
   const read = (dependants: Dependants): { readonly key: string; readonly choices: Choices } => {
@@ -57,6 +60,7 @@ export function listFlows(index: DependencyIndex, loads: readonly PoolLoad[], he
   return [...flows.values()]
 }
 
+/** The sites at which these clients have healthy endpoints after a loss, in tiers of preference. */
 export function choicesOf({ pools, families }: Dependants, health: HealthTable, loss: Loss): Choices {
   const tiers: number[][] = [[], [], [], []]
   for (const reached of pools) {

@@ -8,11 +8,11 @@ import { type CellChange, ScratchTable } from './scratch-table.ts'
 export interface UnservedGroup {
   readonly dependants: Dependants
   readonly family: Family
-  /** All of `dependants.clients`, unless views or partial drains set them apart. */
+  /** The clients without an address: all of `dependants.clients`, unless views or partial drains set them apart. */
   readonly clients: readonly ClientClass[]
 }
 
-/** What `listUnserved` goes by. A server has the first two in its `EndpointIndex`. */
+/** The input of `listUnserved`. A server has the table and the maps in its `EndpointIndex`. */
 export interface UnservedQuestion {
   readonly health: HealthTable
   readonly maps: readonly ClientMap[]

@@ -13,7 +13,7 @@ import { divideLoads, type MeasuredLoads, type PoolLoad } from './measured-load.
 export interface PredictedState {
   readonly health: HealthTable
   readonly maps: readonly ClientMap[]
-  /** Absent without a running server. */
+  /** The measured load; absent without a running server. */
   readonly measured?: MeasuredLoads | undefined
 }
 
@@ -24,9 +24,9 @@ export interface LossPrediction {
   readonly unnoticed: readonly { readonly service: Service; readonly endpoint: Endpoint }[]
   /** Further services that may fail: a `cname` or `alias` of theirs leads to an unserved one. */
   readonly following: readonly Service[]
-  /** Empty unless the loss puts more load over a limit than there is now. */
+  /** The sites that would be too full. Empty unless the loss puts more load over a limit than there is now. */
   readonly overloads: readonly Overload[]
-  /** Only without a certain one. */
+  /** An overload that may happen. It is set only if none is certain. */
   readonly possibleOverload?: Overload | undefined
 }
 
@@ -34,9 +34,9 @@ export interface LossPrediction {
 export interface UnservedClients {
   readonly dependants: Dependants
   readonly family: Family
-  /** Undefined if it makes no difference. */
+  /** The area of these clients; undefined if the whole service is affected. */
   readonly area: string | undefined
-  /** `web`, `web over IPv6`, `web in country:DE`. */
+  /** A name for these clients, such as `web`, `web over IPv6` or `web in country:DE`. */
   readonly name: string
 }
 
@@ -48,7 +48,7 @@ export class LossPredictor {
   readonly index: DependencyIndex
   readonly #configuration: PredictedConfiguration
   readonly #state: PredictedState & LossState
-  /** By site. */
+  /** By site: the dependants that its failure can affect. */
   #exposed: readonly (readonly Dependants[])[] | undefined
   #loads: readonly PoolLoad[] | undefined
   #flows: readonly Flow[] | undefined
@@ -63,7 +63,7 @@ export class LossPredictor {
     }
   }
 
-  /** Only clients that can get a lost endpoint are looked at. */
+  /** Predicts a loss. It looks only at clients that can get a lost endpoint. */
   predict(asked: Loss): LossPrediction {
     const { siteless } = this.index
     const loss = asked.how === 'failure' && siteless.size > 0 ? { ...asked, spared: siteless } : asked
@@ -82,7 +82,7 @@ export class LossPredictor {
     }
   }
 
-  /** A service whose clients all go without is named once. */
+  /** The clients that a loss leaves without a healthy address. A service whose clients all lack one is named once. */
   unserved(loss: Loss, among: readonly Dependants[] = this.index.all): readonly UnservedClients[] {
     const found: Pick<UnservedClients, 'dependants' | 'family'>[] = []
     for (const dependants of among) {
@@ -106,7 +106,10 @@ export class LossPredictor {
     return [...new Set(this.#touchedBy({ ...NO_LOSS, rows }).map(({ service }) => service))]
   }
 
-  /** Callers ask for the failure of each site in turn, and nearly all clients rely on one site only. Undefined for other losses. */
+  /**
+   * The dependants that the failure of a single site can affect. Callers ask for the failure of each site in turn, and nearly all clients
+   * rely on one site only. Undefined for other losses.
+   */
   #exposedTo({ how, sites, rows }: Loss): readonly Dependants[] | undefined {
     if (how !== 'failure' || sites.length !== 1 || rows !== undefined) return undefined
     if (this.#exposed === undefined) {
@@ -177,7 +180,7 @@ export class LossPredictor {
     return this.#loads
   }
 
-  /** The same by where it can go. */
+  /** The measured load, grouped by where it can go. */
   get flows(): readonly Flow[] {
     this.#flows ??= listFlows(this.index, this.loads, this.#state.health, NO_LOSS)
     return this.#flows

@@ -4,9 +4,9 @@ import { DOWN, FORCED_DOWN, FULL_DRAIN, isDrained, isOnHold, withFullDrain } fro
 
 /** Endpoints that go out of service together. */
 export interface Loss {
-  /** They fail and their checks notice it, or an override drains them or forces them down. */
+  /** How they go out of service: they fail and their checks notice it, or an override drains them or forces them down. */
   readonly how: 'failure' | 'drain' | 'down'
-  /** All endpoints at these sites. */
+  /** The sites whose endpoints are all lost. */
   readonly sites: readonly number[]
   /** Further endpoints, by their rows in the health table. */
   readonly rows?: ReadonlySet<number>
@@ -14,8 +14,10 @@ export interface Loss {
   readonly spared?: ReadonlySet<number>
 }
 
+/** The loss of nothing. */
 export const NO_LOSS: Loss = { how: 'failure', sites: [] }
 
+/** Whether a loss includes the endpoint in this row, at this site. */
 export function isTaken({ sites, rows, spared }: Loss, site: number, row: number): boolean {
   return (sites.includes(site) && spared?.has(row) !== true) || rows?.has(row) === true
 }

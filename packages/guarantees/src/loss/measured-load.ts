@@ -6,7 +6,7 @@ export interface MeasuredLoads {
   /** The sites that have a capacity. */
   readonly sites: readonly {
     readonly site: string
-    /** Undefined if it is unknown. */
+    /** The load of the site; undefined if it is unknown. */
     readonly load: number | undefined
     readonly unit: string
     readonly limit: number

@@ -9,7 +9,9 @@ export type CellChange = (cell: EndpointHealth, row: number, pool: ReachedPool) 
 export class ScratchTable {
   readonly #tables = new WeakMap<HealthTable, HealthTable>()
 
-  /** The result has only the rows that these clients can get, and is valid until the next call. */
+  /**
+   * Writes changed cells into the scratch table. The result has only the rows that these clients can get, and is valid until the next call.
+   */
   write({ pools }: Dependants, health: HealthTable, change: CellChange): HealthTable {
     const scratch = this.#tables.getOrInsertComputed(health, () => copyHealth(health))
     // A last resort may be a usual pool as well, and then counts as that.

@@ -11,6 +11,7 @@ import type { ProofCase } from './row.ts'
  * When the rows of `model.ts` apply, and their sentences.
  */
 
+/** What a proof assumes about the location of clients. */
 export function assumePlaces({ guarantee: { clients, claim }, configuration, service }: ProofCase): (string | false)[] {
   if (clients === undefined && claim.kind !== 'within') return []
   const { geo, server } = configuration
@@ -26,6 +27,7 @@ export function assumePlaces({ guarantee: { clients, claim }, configuration, ser
   ]
 }
 
+/** What a proof assumes about the load at the sites. */
 export function assumeLoad({ guarantee, configuration, tree, endpoints, room }: ProofCase): (string | false)[] {
   if (room === undefined) return []
   const own = new Set(tree.map(({ index }) => index))
@@ -50,6 +52,7 @@ function growingPools({ tree, configuration }: ProofCase): readonly { service: n
   )
 }
 
+/** Why endpoints from sources keep a guarantee from being proven, or false. */
 export function doubtSources(proof: ProofCase): string | false {
   const { guarantee, configuration, isFile } = proof
   if (!isFile || guarantee.claim.kind !== 'survives' || guarantee.lost === 0) return false
@@ -59,6 +62,7 @@ export function doubtSources(proof: ProofCase): string | false {
   return `${name} has no check for the endpoints of sources, so they would stay in the answers when ${blind.pool.siteName} is down`
 }
 
+/** What a proof assumes about endpoints that are only known at run time. */
 export function assumeSources(proof: ProofCase): (string | false)[] {
   const { guarantee, isFile, restsOnOrder, tree } = proof
   if (!isFile) return []
@@ -75,6 +79,7 @@ export function assumeSources(proof: ProofCase): (string | false)[] {
   ]
 }
 
+/** Why missing checks keep a guarantee from being proven, or false. */
 export function doubtChecks({
   guarantee,
   configuration,
@@ -98,7 +103,10 @@ export function doubtChecks({
   )
 }
 
-/** Without votes, a living endpoint ranks no higher than a dead one. One that is lost together with its vantages needs no votes. */
+/**
+ * Why a loss of vantages keeps a guarantee from being proven, or false. Without votes, a living endpoint ranks no higher than a dead one.
+ * One that is lost together with its vantages needs no votes.
+ */
 export function doubtVantages({
   guarantee: { claim, lost },
   configuration,
@@ -125,7 +133,10 @@ export function doubtVantages({
   return false
 }
 
-/** A proof takes every endpoint that works for active. Only what follows from fences holds whatever the roles are. */
+/**
+ * Why active and passive roles keep a guarantee from being proven, or false. A proof takes every endpoint that works for active. Only what
+ * follows from fences holds whatever the roles are.
+ */
 export function doubtRoles({ guarantee, configuration, tree, endpoints, restsOnOrder }: ProofCase): string | false {
   if (guarantee.claim.kind !== 'survives' && !restsOnOrder) return false
   const names = new Set(configuration.checks.filter(hasRoles).map(({ name }) => name))
@@ -142,6 +153,7 @@ export function doubtRoles({ guarantee, configuration, tree, endpoints, restsOnO
   )
 }
 
+/** What a proof assumes about the checks. */
 export function assumeChecks({ guarantee: { claim, lost }, configuration, endpoints }: ProofCase): (string | false)[] {
   if (claim.kind !== 'survives' || lost === 0) return []
   const configured = endpoints.map(({ index }) => configuration.endpoints[index]!)
@@ -158,7 +170,10 @@ export function assumeChecks({ guarantee: { claim, lost }, configuration, endpoi
   ]
 }
 
-/** A site that is up again, and still avoided, is one more lost site, and there may be any number of them. */
+/**
+ * Why a setting that delays the return of a site keeps a guarantee from being proven, or false. A site that is up again, and still avoided,
+ * is one more lost site, and there may be any number of them.
+ */
 export function doubtReturns({ restsOnOrder, guarantee }: ProofCase, setting: string): string | false {
   if (!restsOnOrder) return false
   const avoids = `${setting} keeps clients away from a site that is up again`
@@ -172,6 +187,7 @@ function strayNames({ configuration: { steeredTargets, missingTargets }, endpoin
   return endpoints.filter(({ label, weight }) => weight > 0 && (steeredTargets.has(label) || missingTargets.has(label)))
 }
 
+/** Why an endpoint that is a steered or missing name keeps a guarantee from being proven, or false. */
 export function doubtNames(proof: ProofCase): string | false {
   const [first] = strayNames(proof)
   if (first === undefined) return false
@@ -179,7 +195,10 @@ export function doubtNames(proof: ProofCase): string | false {
   return `${first.id} leads to a steered name; use { service: NAME } as the pool instead`
 }
 
-/** Such a name is at no site, and fails with none. A forbidden site of plain addresses, while all is up, is certain. */
+/**
+ * Whether the result depends on an endpoint that is a steered or missing name. Such a name is at no site, and fails with none. A breach is
+ * certain if it has a forbidden site of plain addresses while all is up.
+ */
 export function restsOnNames(proof: ProofCase): boolean {
   const sites = strayNames(proof).map(({ index }) => proof.configuration.endpoints[index]!.site)
   const { breach } = proof
@@ -187,12 +206,14 @@ export function restsOnNames(proof: ProofCase): boolean {
   return sites.length > 0 && !isCertain
 }
 
+/** Whether the service fences an area in without any site, so that its clients get no address. */
 export function hasRefusedArea({ steps }: Service): boolean {
   return allSteps(steps).some(
     (step) => step.kind === 'geo' && step.areas.some(({ fence, tiers }) => fence && tiers.length === 0),
   )
 }
 
+/** Why it is not certain that spill makes room for the claimed load, or false. */
 export function doubtSpill({ guarantee: { claim }, room }: ProofCase): string | false {
   if (claim.kind !== 'survives' || room?.sure === undefined || (claim.load ?? 0) <= room.sure.load) return false
   const certain = `it has room for a load of ${Math.round(room.sure.load)} ${room.sure.when}`

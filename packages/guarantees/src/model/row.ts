@@ -8,28 +8,30 @@ import type { Breach } from '../proof/search.ts'
 export interface ProofCase {
   readonly guarantee: Guarantee
   readonly configuration: Configuration
-  /** A file is proven, not what a server serves. */
+  /** Whether the proof is about a file, and not about what a server serves. */
   readonly isFile: boolean
   readonly service: Service
-  /** With its nested services and last resorts. */
+  /** The service with its nested services and last resorts. */
   readonly tree: readonly Service[]
   readonly endpoints: readonly Endpoint[]
   readonly breach: Breach | undefined
-  /** The result rests on which healthy site clients prefer. If not, it follows from the pools that they can get at all. */
+  /** Whether the result rests on which healthy site clients prefer. If not, it follows from the pools that they can get at all. */
   readonly restsOnOrder: boolean
-  /** Of `survives`, if its sites have a capacity. */
+  /** For `survives`: the most load that fits, if the sites have a capacity. */
   readonly room: Room | undefined
-  /** Of `survives`, if a site has a capacity. */
+  /** For `survives`: the clients, split by fences, if a site has a capacity. */
   readonly dependants: readonly Dependants[]
-  /** Of `survives`: clients leave a site that is full, so their order does not limit the load. */
+  /** For `survives`: whether clients leave a site that is full, so that their order does not limit the load. */
   readonly spills: boolean
-  /** Of `survives`: an endpoint without a check that may stay in the answers after a loss. */
+  /** For `survives`: an endpoint without a check that may stay in the answers after a loss. */
   readonly unnoticed: Endpoint | undefined
 }
 
 /** What some settings and some state mean for proofs. */
 export interface Row {
   /**
+   * How proofs treat these settings.
+   *
    * - `modelled`: the proof tries it, through `decide()`.
    * - `no effect`: it does not change which addresses a client gets.
    * - `not proven`: where it matters, `doubt` gives the reason.

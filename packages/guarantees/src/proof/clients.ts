@@ -18,37 +18,37 @@ import { type ClientClass, type ClientMap, DEFAULT_AREA, SPECIAL_CLASS, UNPLACED
 /** The clients of a guarantee that have one class. */
 export interface Group {
   readonly client: ClientClass
-  /** The largest first. */
+  /** Its members, the largest first. */
   readonly members: readonly Member[]
-  /** Its IPv4 addresses. */
+  /** The number of its IPv4 addresses. */
   readonly addresses: number
 }
 
 /** The clients of a group at one place. */
 export interface Member {
-  /** Undefined if no database places them. */
+  /** Their point; undefined if no database places them. */
   readonly at: Coordinates | undefined
-  /** Empty if it is unknown. */
+  /** Their country; empty if it is unknown. */
   readonly country: string
   /** The area of the guarantee that `example` is in, if it says more than their country. */
   readonly area: string | undefined
   /** Their largest prefix, in IPv4 if they have any. */
   readonly example: Prefix
-  /** IPv4 addresses. Those without a place count only where an area names them: most are not in use. */
+  /** The number of their IPv4 addresses. Those without a place count only where an area names them: most are not in use. */
   addresses: number
 }
 
 /** The addresses that have one place, one district of the server, and one area in each guarantee. */
 interface Part {
   readonly place: number
-  /** In the map of the guarantees' areas. */
+  /** Their district in the map of the guarantees' areas. */
   readonly areaDistrict: number
   readonly district: number
   /** The largest prefix, in IPv4 if there is any. */
   example: Prefix
   /** How many prefixes the walk had passed before the example: of two with equal size, the first one is shown. */
   position: number
-  /** IPv4 addresses. */
+  /** The number of its IPv4 addresses. */
   addresses: number
 }
 
@@ -56,12 +56,12 @@ interface Part {
 export class Clients {
   readonly #places: PlaceMap['places']
   readonly #maps: readonly ClientMap[]
-  /** By the key of the clients of a guarantee. */
+  /** The map and the groups of each guarantee's clients, by `clientsKey`. */
   readonly #areas: ReadonlyMap<string, { readonly map: ClientMap; readonly groups: Map<number, readonly Group[]> }>
-  /** Those with the largest example first, IPv4 before IPv6. */
+  /** The parts of the address space: those with the largest example first, IPv4 before IPv6. */
   readonly #parts: readonly Part[]
 
-  /** Throws if a database cannot be read. */
+  /** Walks the address space. Throws if a database cannot be read. */
   constructor({ geo, guarantees = [] }: Pick<Configuration, 'geo' | 'guarantees'>, maps: readonly ClientMap[]) {
     const databases = geo.databases.map((path) => {
       const opened = openDatabase(path)
@@ -78,7 +78,7 @@ export class Clients {
     this.#parts = listParts(placeMap, areaMaps[0]?.world, maps[0]?.world)
   }
 
-  /** The largest group first. `clients` are those of a guarantee, and `clientMap` is that of a service. */
+  /** The groups of a guarantee's `clients` in the `clientMap` of a service, the largest first. */
   groups(clients: Guarantee['clients'], clientMap: number): readonly Group[] {
     const area = this.#areas.get(keyOf(clients))!
     return area.groups.getOrInsertComputed(clientMap, () => this.#group(clients, area.map, this.#maps[clientMap]))
@@ -120,7 +120,9 @@ function keyOf(clients: Guarantee['clients']): string {
   return clients?.map(matcherKey).join() ?? 'all'
 }
 
-/** Like the spec of a geo step, so an area has the same clients in both. Area i + 1 is matcher i. */
+/**
+ * A map spec for the areas of a guarantee. It is like that of a geo step, so an area has the same clients in both. Area i + 1 is matcher i.
+ */
 function specOf(matchers: readonly AreaMatcher[]): MapSpec {
   return { sites: [], preferred: 0, rules: [], areas: [matchers.map((of, i) => ({ of, area: i + 1 }))] }
 }
@@ -162,7 +164,7 @@ function labelOf(of: AreaMatcher | undefined): string | undefined {
   return of === undefined || of.kind === 'country' || of.kind === 'continent' ? undefined : formatMatcher(of)
 }
 
-/** Such clients are looked up by the IPv4 address inside theirs. */
+/** Whether a prefix embeds IPv4 addresses. Such clients are looked up by the IPv4 address inside theirs. */
 function isEmbedding(octets: Uint8Array, length: number): boolean {
   if (octets[0]! > 0x20) return false
   return EMBEDDING_PREFIXES.some((prefix) => prefix.length <= length && containsAddress(prefix, octets))

@@ -32,7 +32,7 @@ export function measureRoom(trial: Trial, groups: readonly Group[], lost: number
 interface Asked {
   readonly trial: Trial
   readonly weighed: readonly { readonly group: Group; readonly share: number }[]
-  /** By site. */
+  /** The load limit of each site. */
   readonly limits: readonly number[]
   readonly lost: number
 }
@@ -43,7 +43,10 @@ interface Kind {
   readonly weighed: Asked['weighed'][number][]
 }
 
-/** Clients spill to every site that serves them on the best basis. When all these are lost, they go where the policy sends them. */
+/**
+ * The tightest loss of a service that spills. Clients spill to every site that serves them on the best basis. When all these are lost, they
+ * go where the policy sends them.
+ */
 function withSpill(asked: Asked): Tightest {
   const { trial, weighed, limits, lost } = asked
   const kinds = listKinds(trial, weighed)
@@ -95,8 +98,8 @@ function listKinds(trial: Trial, weighed: Asked['weighed']): readonly Kind[] {
 const KINDS_MAX = 12
 
 /**
- * The load fits if, for every set of clients, the sites that they can reach hold their part of it (Hall's condition). The worst
- * loss for such a set is that of its largest sites.
+ * The losses that can be the tightest. The load fits if, for every set of clients, the sites that they can reach hold their part of it
+ * (Hall's condition). The worst loss for such a set is that of its largest sites.
  */
 function worstLosses(kinds: readonly Kind[], limits: readonly number[], lost: number): Iterable<readonly number[]> {
   const losses = new Map<string, readonly number[]>()
@@ -140,7 +143,10 @@ interface Route {
   readonly next: Map<number, Route>
 }
 
-/** Clients stay where the policy sends them, so every loss is summed. Each moves only the groups that consulted the lost site. */
+/**
+ * The tightest loss of a service that does not spill. Clients stay where the policy sends them, so every loss is summed. Each moves only
+ * the groups that consulted the lost site.
+ */
 function withoutSpill({ trial, weighed, limits, lost }: Asked): Tightest {
   const routeOf = (of: Route['of'], down: readonly number[]): Route => {
     const [answer] = trial.ask(of.group.client, down)
@@ -186,5 +192,5 @@ function withoutSpill({ trial, weighed, limits, lost }: Asked): Tightest {
 }
 
 const ROUNDING = 1e-12
-/** Looking at this many routes takes about as long as one decision. */
+/** How many routes count as one step. Looking at this many takes about as long as one decision. */
 const ROUTES_PER_STEP = 500

@@ -84,7 +84,7 @@ function searchOverloads(
       room.sites.some((site) => full.includes(site)) && index.byService.get(room.service)?.some(isCaught) === true
   }
 
-  /** The proof has summed where the clients of a service go that does not spill, and no other service has load there. */
+  /** Whether the proof has already summed the load of these sites: the service does not spill, and no other service has load there. */
   const isSummed = ({ service, spills }: Room, { sites: full }: Overload): boolean =>
     !spills &&
     flows.every(

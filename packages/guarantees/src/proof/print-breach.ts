@@ -6,7 +6,7 @@ import type { Member } from './clients.ts'
 import type { GuaranteeProof } from './proof.ts'
 import type { Breach } from './search.ts'
 
-/** A breach in plain words, with a client to try and what would prevent it. */
+/** Describes a breach in plain words, with a client to try and what would prevent it. */
 export function printBreach(
   { member, family, down, full, site }: Breach,
   { claim }: Guarantee,
@@ -27,7 +27,7 @@ export function printBreach(
   }
 }
 
-/** `when ams and fra are down`. */
+/** Formats the state of a breach, such as `when ams and fra are down`. */
 export function formatState(down: readonly string[], full: readonly string[] = []): string {
   const clause = (names: readonly string[], state: string): string[] =>
     names.length === 0

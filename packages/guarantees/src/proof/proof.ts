@@ -7,17 +7,17 @@ export interface GuaranteeProof extends Pick<Guarantee, 'name' | 'text' | 'at'> 
   /** The counterexample in words, or what was not proven. */
   readonly message?: string
   readonly hint?: string
-  /** Left out if the guarantee is broken by a load. */
+  /** A state and a client that show the breach. Left out if the guarantee is broken by a load. */
   readonly counterexample?: Counterexample
   readonly assumes: readonly string[]
-  /** Of `survives`: one for each service whose sites have a capacity. */
+  /** For `survives`: the room of each service whose sites have a capacity. */
   readonly rooms: readonly Room[]
 }
 
 /** A state and a client with which anybody can see that a guarantee is broken. Sites are names. */
 export interface Counterexample {
   readonly service: string
-  /** A prefix. */
+  /** The prefix of the client. */
   readonly client: string
   readonly family: 'ipv4' | 'ipv6'
   readonly down: readonly string[]

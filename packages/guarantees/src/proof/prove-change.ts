@@ -43,7 +43,10 @@ function findBreakers(
   return services
 }
 
-/** The name would not do, because it is a position in a list. The text alone would miss a named area that has changed. */
+/**
+ * A key that identifies a guarantee across changes. The name would not do, because it is a position in a list. The text alone would miss a
+ * named area that has changed.
+ */
 function keyOf({ team, text, clients }: Guarantee): string {
   return JSON.stringify([team, text, clients])
 }

@@ -8,11 +8,14 @@ import { type Breach, searchLosses } from './search.ts'
 /** Whether clients get healthy addresses after any loss of up to `lost` sites, and what keeps that from being proven. */
 export interface Survival {
   readonly breach?: Breach
-  /** It has no check, and may stay in the answers after one of these losses. */
+  /** An endpoint that has no check, and may stay in the answers after one of these losses. */
   readonly unnoticed?: Endpoint
 }
 
-/** Spill and trickle only add sites that are up, so they cannot break this. */
+/**
+ * Proves that these clients keep a healthy address after any loss of up to `lost` sites. Spill and trickle only add sites that are up, so
+ * they cannot break this.
+ */
 export function proveSurvival(service: Service, groups: readonly Group[], state: LossState, lost: number): Survival {
   const all = dependantsOf(service, groups)
   const { isChecked } = state
@@ -52,5 +55,5 @@ export function dependantsOf(service: Service, groups: readonly Group[]): readon
   )
 }
 
-/** The same list for the same groups, so that it is split by areas only once. */
+/** The client classes of each list of groups. The same list is returned each time, so that it is split by areas only once. */
 const classes = new WeakMap<readonly Group[], readonly ClientClass[]>()

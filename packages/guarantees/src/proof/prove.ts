@@ -19,6 +19,7 @@ import { type Ground, TooLarge, Trial } from './trial.ts'
 const STEPS_MAX = 500_000
 const ALL_STEPS_MAX = 2_000_000
 
+/** What a proof may take from a running server, and how much work it may do. */
 export interface ProofOptions {
   /**
    * Of a running server: the cell of each endpoint with only overrides applied. Pools are then taken as they are. Without it the
@@ -29,7 +30,7 @@ export interface ProofOptions {
   readonly steps?: number
   /** Is asked about each service that breaks a guarantee. If it returns a reason, that service only leaves the guarantee unproven. */
   readonly excuse?: (guarantee: Guarantee, service: string) => string | undefined
-  /** Several proofs of one configuration can share the walk over the addresses. */
+  /** Gives the client finder, so that several proofs of one configuration can share the walk over the addresses. */
   readonly findClients?: () => Clients
 }
 
@@ -180,7 +181,7 @@ function judgeService(
   return { breach, doubt: finding.doubt ?? MODEL.map((row) => row.doubt?.(proof)).find(Boolean), room, proof }
 }
 
-/** On a running server the copies of a template answer in its place. */
+/** The services that a guarantee is about. On a running server the copies of a template answer in its place. */
 function servicesOf({ guarantee, configuration, isFile }: Task): readonly Service[] {
   const { services, templates, hosts } = configuration
   const named = guarantee.services.map((index) => services[index]!)

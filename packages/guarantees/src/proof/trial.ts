@@ -21,9 +21,9 @@ export class TooLarge extends Error {}
 /** What all trials of a proof share. */
 export interface Ground {
   readonly sites: readonly Site[]
-  /** One view is enough: whatever a client's view shows is one of the states that are tried. */
+  /** The health before any loss. One view is enough: whatever a client's view shows is one of the states that are tried. */
   readonly health: HealthTable
-  /** Counts down. */
+  /** The number of steps that the proof has left. */
   steps: number
 }
 
@@ -54,7 +54,9 @@ export class Trial {
   /** The state before any loss. */
   readonly health: HealthTable
   readonly #families: readonly Family[]
-  /** With `same_site`, any site can decide whether a pool that has lost only its IPv6 is avoided. */
+  /**
+   * Whether every site counts as consulted. With `same_site`, any site can decide whether a pool that has lost only its IPv6 is avoided.
+   */
   readonly #consultsAll: boolean
   readonly #siteOf = new Map<number, number>()
   readonly #rowsAt = new Map<number, number[]>()
@@ -105,7 +107,7 @@ export class Trial {
     return this.#siteOf.get(row)!
   }
 
-  /** Throws TooLarge if the proof has no more steps. */
+  /** Uses up steps of the proof. Throws TooLarge if none are left. */
   spend(steps: number): void {
     this.ground.steps -= steps
     if (this.ground.steps < 0) throw new TooLarge()
@@ -133,5 +135,5 @@ export class Trial {
   }
 }
 
-/** A decision with fewer variants has left none out. */
+/** The number of variants from which a decision may be a sample. One with fewer has left none out. */
 const SAMPLED_FROM = 16

@@ -3,21 +3,23 @@ import { TargetState } from '../target-state.ts'
 /** Which checks must be up for an endpoint to be up. */
 export type CheckRule = CheckLeaf | CheckGroup
 
+/** One check in a rule, with the target that it probes. */
 export interface CheckLeaf {
   readonly kind: 'check'
   /** The check's name. */
   readonly check: string
   /** Id of the probe target. */
   readonly target: string
-  /** The endpoint is up only if this check is up, whatever the other checks report. */
+  /** Whether the endpoint is up only if this check is up, whatever the other checks report. */
   readonly critical: boolean
-  /** The check is run and shown, but does not count. */
+  /** Whether the check is run and shown, but does not count. */
   readonly observe: boolean
 }
 
+/** Checks or groups of which some number must be up. */
 export interface CheckGroup {
   readonly kind: 'group'
-  /** As written in the configuration. */
+  /** The keyword, as written in the configuration. */
   readonly word: 'all' | 'any' | 'at_least'
   /** How many of the counted checks must be up: all for `all`, one for `any`. */
   readonly least: number
@@ -83,7 +85,7 @@ function worst(states: readonly TargetState[]): TargetState {
   return states.reduce((a, b) => (RANK[a] <= RANK[b] ? a : b))
 }
 
-/** From worst to best. */
+/** The order of states, from worst to best. */
 const RANK: Readonly<Record<TargetState, number>> = {
   [TargetState.down]: 0,
   [TargetState.none]: 1,

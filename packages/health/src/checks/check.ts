@@ -58,7 +58,7 @@ export const OWN_HOST = ''
 /** The user of postgres and mysql checks that name none. */
 export const DEFAULT_DATABASE_USER = 'windrose'
 
-/** Half the interval, as in gdnsd, but at most 3 s: users do not wait longer for a page. */
+/** The default timeout: half the interval, as in gdnsd, but at most 3 s, because users do not wait longer for a page. */
 export function defaultTimeoutMs(intervalMs: number): number {
   return Math.min(intervalMs / 2, 3000)
 }
@@ -78,7 +78,7 @@ export function mayUseTls(check: Check): boolean {
   return usesTls(check) || 'followsSite' in check
 }
 
-/** With `keep_connection`: a prober replaces so many connections a second, or one for each site if that is more. */
+/** How many kept connections a prober replaces in a second, or one for each site if that is more. */
 export const RENEWALS_PER_SECOND = 20
 
 /** With `down_after`: the least time by which a probe must exceed the usual duration to start further ones. */
@@ -90,9 +90,9 @@ export const FOLLOW_UP_MS = 100
 export interface CheckCommon {
   /** The check's name in the configuration. Does not affect the probe. */
   readonly name: string
-  /** From the start of one probe to the start of the next. */
+  /** The time from the start of one probe to the start of the next. */
   readonly intervalMs: number
-  /** For the whole probe: name lookup, connection, handshake and answer. Less than the interval. */
+  /** The time limit for the whole probe: name lookup, connection, handshake and answer. Less than the interval. */
   readonly timeoutMs: number
   /** Number of successes in a row after which a target is up. */
   readonly rise: number
@@ -114,15 +114,21 @@ export interface CheckCommon {
    * address. It does not affect the probe, but the id of a target covers it, because votes are counted by target.
    */
   readonly vantages?: 'all' | readonly string[]
-  /** Without `vantages`: an address keeps its rank although most vantages have never reached it. Does not affect the probe. */
+  /**
+   * Set if an address keeps its rank although most vantages have never reached it. It applies without `vantages`, and does not affect the
+   * probe.
+   */
   readonly isAnyVantageEnough?: true
   /** A pool that this check finds unreliable is paged, and loses its clients. Otherwise there is a note. Does not affect the probe. */
   readonly whenUnreliable?: 'avoid'
-  /** Nobody has asked for `avoid`, so it moves no clients that could not return by themselves. */
+  /** Set if nobody has asked for `avoid`, so that it moves no clients that could not return by themselves. */
   readonly sparesManualFailback?: true
-  /** Default: a check that avoids unreliable pools takes extra samples at its fast interval while a target is in doubt. */
+  /**
+   * Turns quick samples off. By default, a check that avoids unreliable pools takes extra samples at its fast interval while a target is in
+   * doubt.
+   */
   readonly quickSamples?: 'off'
-  /** While nobody can run the check, its last "up" keeps its rank. Default: it ranks as unknown. Does not affect the probe. */
+  /** Lets the last "up" keep its rank while nobody can run the check. By default it ranks as unknown. Does not affect the probe. */
   readonly withoutData?: 'keep'
   /** Delay of the first probe after the agent has started or the check was added. Default: none. */
   readonly initialDelayMs?: number
@@ -136,13 +142,13 @@ export interface CheckCommon {
   readonly maxConcurrent?: number
   /** Maximum number of probes of this check that one agent starts per second. Default: no limit. */
   readonly maxRate?: number
-  /** Its targets are not endpoints. Their state is their latest result, and they have no part in the connectivity test. */
+  /** Set if its targets are not endpoints. Their state is their latest result, and they have no part in the connectivity test. */
   readonly isAuxiliary?: true
 }
 
 /** A check that connects to a port. */
 export interface PortCheck extends CheckCommon {
-  /** 1 to 65535. */
+  /** The port, 1 to 65535. */
   readonly port: number
   /** Sends a PROXY protocol header first, as for a connection that the proxy itself makes. */
   readonly proxyProtocol?: 'v1' | 'v2'
@@ -151,9 +157,9 @@ export interface PortCheck extends CheckCommon {
 /** A TCP connection and, with `expect` or `expectMatches`, a response. */
 export interface TcpCheck extends PortCheck {
   readonly type: 'tcp'
-  /** Sent after connecting. */
+  /** What is sent after connecting. */
   readonly send?: Octets
-  /** Must occur in the response. If undefined, connecting is enough. */
+  /** What must occur in the response. If undefined, connecting is enough. */
   readonly expect?: Octets
   /** A regular expression that must match in what arrives, read as UTF-8. Not with `expect`. */
   readonly expectMatches?: string
@@ -165,7 +171,7 @@ export interface TcpCheck extends PortCheck {
 
 /** The conditions for what a passive target sends. All must hold. */
 export interface PassiveBody {
-  /** Must occur in it, as UTF-8 octets. */
+  /** A text that must occur in it, as UTF-8 octets. */
   readonly body?: string
   /** A regular expression that must match in it, read as UTF-8. */
   readonly bodyMatches?: string
@@ -182,7 +188,7 @@ interface TlsCheck extends PortCheck, TlsOptions {
 /** The standard gRPC health service: grpc.health.v1.Health/Check must return SERVING. */
 export interface GrpcCheck extends PortCheck {
   readonly type: 'grpc'
-  /** If empty, checks the server as a whole. */
+  /** The name of the gRPC service. If empty, the server is checked as a whole. */
   readonly service: string
   /** The :authority header. Default: the target's address or name. */
   readonly host?: string
@@ -200,7 +206,7 @@ export interface IcmpCheck extends CheckCommon {
 export interface DnsCheck extends PortCheck {
   readonly type: 'dns'
   readonly transport: 'udp' | 'tcp'
-  /** Sent as written, with or without a final dot. */
+  /** The name to ask for. It is sent as written, with or without a final dot. */
   readonly qname: string
   /** A mnemonic: `A`, `AAAA`, `SOA`. */
   readonly qtype: DnsCheckQtype
@@ -208,13 +214,13 @@ export interface DnsCheck extends PortCheck {
   readonly recursionDesired: boolean
   /** Names of RCODEs. The response must have one of them. */
   readonly expectRcodes: readonly string[]
-  /** Each must be the rdata of a record in the answer section, in presentation format. */
+  /** Texts that must each be the rdata of a record in the answer section, in presentation format. */
   readonly expectAnswers?: readonly string[]
   /** DNS over TLS (RFC 7858); with the transport `tcp`. */
   readonly tls?: TlsOptions
 }
 
-/** The types whose rdata the check can print in presentation format, and so compare. */
+/** The types whose rdata the check can format in presentation format, and so compare. */
 export const DNS_CHECK_QTYPES = ['A', 'AAAA', 'CAA', 'CNAME', 'MX', 'NS', 'PTR', 'SOA', 'SRV', 'TXT'] as const
 
 type DnsCheckQtype = (typeof DNS_CHECK_QTYPES)[number]
@@ -240,27 +246,31 @@ export interface RedisCheck extends PortCheck {
   /** User name for AUTH (Redis 6 and later). Default: the user `default`. */
   readonly user?: string
   readonly passwordFile?: string
-  /** The probe fails while this key exists. Operators set it for maintenance. */
+  /** A key that makes the probe fail while it exists. Operators set it for maintenance. */
   readonly mustNotExist?: string
   readonly tls?: TlsOptions
 }
 
 /**
- * Sends a start-up message. A server that asks for a password accepts connections, so this is enough: the check does not log in.
+ * A check of PostgreSQL, which sends a start-up message. A server that asks for a password accepts connections, so this is enough: the
+ * check does not log in.
  */
 export interface PostgresCheck extends PortCheck {
   readonly type: 'postgres'
   readonly user: string
-  /** Default: the database with the name of the user. */
+  /** The database to name. Default: the one with the name of the user. */
   readonly database?: string
   /** If set, the server must accept an SSLRequest, and its certificate is checked. */
   readonly tls?: TlsOptions
 }
 
-/** Waits for the greeting that the server sends first, and tries to log in without a password. The server may refuse that. */
+/**
+ * A check of MySQL, which waits for the greeting that the server sends first, and tries to log in without a password. The server may refuse
+ * that.
+ */
 export interface MysqlCheck extends PortCheck {
   readonly type: 'mysql'
-  /** Default: `windrose`. */
+  /** The user to log in as. Default: `windrose`. */
   readonly user?: string
   /** If set, the server must offer TLS, and its certificate is checked. */
   readonly tls?: TlsOptions
@@ -277,7 +287,7 @@ export interface CommandCheck extends CheckCommon {
   readonly env: readonly string[]
 }
 
-/** The target reports its own state, and must repeat this within `ttlMs`. Nothing is probed. */
+/** A check whose target reports its own state, and must repeat this within `ttlMs`. Nothing is probed. */
 interface PushCheck extends CheckCommon {
   readonly type: 'push'
   readonly ttlMs: number
@@ -300,7 +310,7 @@ export interface HttpRequestCheck extends PortCheck {
   /** With TLS, HTTP/2 is negotiated by ALPN. Without TLS it is used directly (RFC 9113 section 3.3). Default: HTTP/1.1. */
   readonly version?: '2'
   readonly method: string
-  /** Starts with a slash and includes the query string. */
+  /** The path to request. It starts with a slash, and includes the query string. */
   readonly path: string
   /** The Host header. Default: the target's address or name. */
   readonly host?: string
@@ -316,18 +326,18 @@ export interface HttpRequestCheck extends PortCheck {
   /** The first of `impliedHosts` is known to lead to the application, so only a rejection of that name lets the others count. */
   readonly isRouted?: true
   readonly headers: Readonly<Record<string, string>>
-  /** Sent as UTF-8. */
+  /** The body of the request, which is sent as UTF-8. */
   readonly body?: string
   readonly auth?: HttpAuth
-  /** The status must be in one of these ranges. */
+  /** The ranges that the status must be in. */
   readonly expectStatus: readonly StatusRange[]
-  /** The user has written `expectStatus`. So status 429 passes or fails by it, and is no limit on the prober. */
+  /** Set if the user has written `expectStatus`. Status 429 then passes or fails by it, and is no limit on the prober. */
   readonly isStatusWritten?: true
   /** A status in one of these ranges is also a success, but reported as degraded. */
   readonly degradedStatus?: readonly StatusRange[]
   /** A response that meets all these conditions shows that the target is alive, but passive. This comes before the expectations. */
   readonly passiveWhen?: PassiveBody & { readonly status?: readonly StatusRange[] }
-  /** Must occur, as UTF-8 octets, in the first `bodyLimit` octets of the body. */
+  /** A text that must occur, as UTF-8 octets, in the first `bodyLimit` octets of the body. */
   readonly expectBody?: string
   /** A regular expression that must match in the first `bodyLimit` octets of the body, read as UTF-8. */
   readonly expectBodyMatches?: string
@@ -358,10 +368,12 @@ export type HttpAuth =
   | { readonly scheme: 'basic'; readonly user: string; readonly passwordFile: string }
   | { readonly scheme: 'bearer'; readonly tokenFile: string }
 
+/** An HTTP request without TLS. */
 export interface HttpCheck extends HttpRequestCheck {
   readonly type: 'http'
 }
 
+/** An HTTP request over TLS. */
 export interface HttpsCheck extends HttpRequestCheck, TlsOptions {
   readonly type: 'https'
 }

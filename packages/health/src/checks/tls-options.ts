@@ -10,9 +10,9 @@ export interface TlsOptions {
   readonly certFile?: string
   /** A PEM file with the key of that certificate. */
   readonly keyFile?: string
-  /** Default: TLS 1.2. */
+  /** The oldest version to accept. Default: TLS 1.2. */
   readonly minVersion?: TlsVersion
-  /** Default: TLS 1.3. */
+  /** The newest version to offer. Default: TLS 1.3. */
   readonly maxVersion?: TlsVersion
   /**
    * A target is degraded if a certificate of its chain expires in fewer days. 0 turns this off.
@@ -21,8 +21,11 @@ export interface TlsOptions {
   readonly minDaysLeft?: number
 }
 
-/** OpenSSL's default security level blocks older versions, and RFC 8996 deprecates them. */
+/** The versions of TLS that a check can use. OpenSSL's default security level blocks older versions, and RFC 8996 deprecates them. */
 type TlsVersion = 'TLSv1.2' | 'TLSv1.3'
 
-/** If a certificate has only two weeks left, its automatic renewal has probably failed. */
+/**
+ * How many days before its expiry a certificate makes a target degraded, by default. With only two weeks left, its automatic renewal has
+ * probably failed.
+ */
 export const EXPIRY_CONCERN_DAYS = 14

@@ -4,7 +4,7 @@ import type { Check, HttpRequestCheck } from '../checks/check.ts'
 
 /** One address and one check. Services that use the same ones share the target, unless the check has an `application`. */
 export interface ProbeTarget {
-  /** 32 hexadecimal digits. The same on every agent and server for the same address and check. */
+  /** Its id of 32 hexadecimal digits, the same on every agent and server for the same address and check. */
   readonly id: string
   /** An IP address in canonical form, or a host name if `family` is `name`. */
   readonly address: string
@@ -26,7 +26,10 @@ export interface ProbeTarget {
   readonly owner?: string
 }
 
-/** Targets that teams share have turns of their own, so that they do not wait behind the other targets of one of these teams. */
+/**
+ * The owner of targets that teams share. They have turns of their own, so that they do not wait behind the other targets of one of these
+ * teams.
+ */
 export const SEVERAL_TEAMS = '*'
 
 /**
@@ -46,7 +49,7 @@ export function makeProbeTarget(
   return { id, address, family, check, ...via }
 }
 
-/** Thousands of endpoints share a check. */
+/** The memoized text of each check, because thousands of endpoints share one. */
 const TEXTS = new WeakMap<Check, string>()
 
 /** What the id of a target covers of its check. */

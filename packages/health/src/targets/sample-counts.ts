@@ -2,24 +2,24 @@
 export type SampleCount = readonly [samples: number, failures: number]
 
 /**
- * By the id of the target, while it has a score or is being compared. A score tells that a target has failed, and takes minutes to decay.
- * From these counts, servers see whether it fails now (C13).
+ * The sample counts by the id of the target, while it has a score or is being compared. A score tells that a target has failed, and takes
+ * minutes to decay. From these counts, servers see whether it fails now (C13).
  */
 export type SampleCounts = Readonly<Record<string, SampleCount>>
 
-/** The list must fit into a beat. Further targets count by their counted probes. */
+/** The most sample counts, which must fit into a beat. Further targets count by their counted probes. */
 export const SAMPLED_MAX = 500
 
-/** Stands before the id in a doubt by which a server asks for the samples of a comparison. */
+/** The prefix of an id in a doubt by which a server asks for the samples of a comparison. */
 export const COMPARISON = '!'
 
-/** Stands before the id in a doubt by which a server says that a manual failover waits for the results of a target. */
+/** The prefix of an id in a doubt by which a server says that a manual failover waits for the results of a target. */
 export const AWAITED = '>'
 
-/** The list must fit into a beat. Further failovers wait for the regular probes. */
+/** The most awaited targets, which must fit into a beat. Further failovers wait for the regular probes. */
 export const AWAITED_MAX = 500
 
-/** A process sends its beat at once if this changes. Samples that pass wait for the next one. */
+/** The failures of all targets together. A process sends its beat at once if this changes. Samples that pass wait for the next one. */
 export function sumFailures(counts: SampleCounts = {}): number {
   return Object.values(counts).reduce((sum, [, failures]) => sum + failures, 0)
 }

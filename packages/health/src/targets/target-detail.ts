@@ -9,17 +9,17 @@ export interface TargetDetail {
   readonly reason: string
   /** The probe with that reason got no packet from the target. */
   readonly isSilent?: true
-  /** The state is unknown, and the latest probe failed; it was not just inconclusive. */
+  /** Whether the state is unknown, and the latest probe failed; it was not just inconclusive. */
   readonly hasFailed?: true
   /** With `hasFailed`: that probe got a response or a sign of life. */
   readonly hasResponded?: true
-  /** The state is unknown, and the latest probe got a sign of life. Without `hasFailed`, that was the status 429 of a limit. */
+  /** Whether the state is unknown, and the latest probe got a sign of life. Without `hasFailed`, that was the status 429 of a limit. */
   readonly showsLife?: true
-  /** The latest probe passed, although the state is still "down" or "failing". */
+  /** Whether the latest probe passed, although the state is still "down" or "failing". */
   readonly isRecovering?: true
-  /** The state is unknown, because the check cannot run. This is not sent to other processes. */
+  /** Whether the state is unknown, because the check cannot run. This is not sent to other processes. */
   readonly isBlind?: true
-  /** The latest probe failed with an error response, although the state is still "up". This is not sent to other processes. */
+  /** Whether the latest probe failed with an error response, although the state is still "up". This is not sent to other processes. */
   readonly hasErrorResponse?: true
   /**
    * Once a probe has failed: when the last probe of each outcome began, in epoch milliseconds. The later one is not kept up to date.
@@ -27,13 +27,13 @@ export interface TargetDetail {
    */
   readonly passedAt?: number
   readonly failedAt?: number
-  /** The target is up but needs attention, for example because its certificate expires soon. */
+  /** Whether the target is up but needs attention, for example because its certificate expires soon. */
   readonly degraded?: boolean
-  /** It is degraded because a certificate of its chain expires soon. */
+  /** Whether it is degraded because a certificate of its chain expires soon. */
   readonly isExpiring?: true
   /** Present while the target has a `FailureScore`: its percentage if it is unreliable, and otherwise 0. */
   readonly failedPercent?: number
-  /** The state is "down", because the target responds as a passive one. */
+  /** Whether the state is "down", because the target responds as a passive one. */
   readonly isPassive?: true
   /** Smoothed duration of successful probes. */
   readonly latencyMs?: number
@@ -71,6 +71,7 @@ type Flags = [
 /** 0: not up, 1: up, 2: degraded, 3: `hasFailed`. */
 type UpState = 0 | 1 | 2 | 3
 
+/** Packs the details of a target list for other processes. */
 export function packDetails(details: readonly (TargetDetail | undefined)[]): PackedDetails {
   const reasons = new Map<string, [string, UpState, number[], ...Flags]>()
   const loads: [number, LoadFigure][] = []
@@ -88,7 +89,7 @@ export function packDetails(details: readonly (TargetDetail | undefined)[]): Pac
   return { reasons: [...reasons.values()], latency, loads }
 }
 
-/** The later flags are left out if they are not set. */
+/** The flags of a detail. The later ones are left out if they are not set. */
 function flagsOf(detail: TargetDetail): Flags {
   const { isSilent = false, isRecovering = false, isExpiring = false, failedPercent, hasResponded = false } = detail
   if (detail.showsLife) return [isSilent, isRecovering, isExpiring, failedPercent ?? null, false, hasResponded, true]
@@ -155,7 +156,7 @@ function readLoad(value: unknown): LoadFigure | undefined {
   return typeof problem === 'string' ? { problem: printableText(problem, REASON_MAX) } : undefined
 }
 
-/** JSON may contain numbers so large that they are read as Infinity. */
+/** Whether a value is a finite number of 0 or more. JSON may contain numbers so large that they are read as Infinity. */
 function isFigure(value: unknown): value is number {
   return Number.isFinite(value) && (value as number) >= 0
 }
@@ -171,4 +172,5 @@ export function isErrorResponse(reason: string): boolean {
   return /^(status \d+|gRPC status|serving status|NOT_SERVING|(SERVICE_)?UNKNOWN|the server says)\b/.test(reason)
 }
 
+/** Finds the detail of a target by its position in a list. */
 export type DetailLookup = (position: number) => TargetDetail | undefined

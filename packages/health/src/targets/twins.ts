@@ -49,5 +49,5 @@ const TIMING_KEYS = [
   'vantages',
 ] as const satisfies readonly (keyof Check)[]
 const NO_TIMING = Object.fromEntries(TIMING_KEYS.map((key) => [key, undefined]))
-/** Thousands of endpoints share a check. */
+/** The memoized `probeText` of each check, because thousands of endpoints share one. */
 const PROBES = new WeakMap<Check, string>()

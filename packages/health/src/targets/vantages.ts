@@ -2,7 +2,7 @@ import type { Check } from '../checks/check.ts'
 import { TargetState } from '../target-state.ts'
 import type { ProbeTarget } from './probe-target.ts'
 
-/** False if the check names only other vantages. */
+/** Whether a vantage may vote on a check. It may not if the check names only other vantages. */
 export function mayVote(vantage: string, { vantages = 'all' }: Pick<Check, 'vantages'>): boolean {
   return vantages === 'all' || vantages.includes(vantage)
 }
@@ -22,10 +22,10 @@ export function hasFamily(states: Uint8Array, targets: readonly ProbeTarget[], p
   return family === 'name' || known.families.has(family) || (family === 'ipv4' && !hasIpv6)
 }
 
-/** A row of states never changes, and most processes keep theirs for hours. */
+/** The memoized families that a row of states has reached. A row never changes, and most processes keep theirs for hours. */
 const REACHED = new WeakMap<Uint8Array, { readonly targets: unknown; readonly families: ReadonlySet<string> }>()
 
-/** A machine may have IPv6 within its own site, and no transit. */
+/** The family of a target. Local IPv6 counts apart, because a machine may have IPv6 within its own site, and no transit. */
 function familyOf({ family, address, connectTo }: ProbeTarget): ProbeTarget['family'] | 'local ipv6' {
   if (family === 'name' && connectTo === undefined) return family
   const text = connectTo ?? address
@@ -33,5 +33,5 @@ function familyOf({ family, address, connectTo }: ProbeTarget): ProbeTarget['fam
   return GLOBAL_UNICAST.test(text) ? 'ipv6' : 'local ipv6'
 }
 
-/** 2000::/3 */
+/** Matches an address in 2000::/3. */
 const GLOBAL_UNICAST = /^[23][\da-f]{3}:/i

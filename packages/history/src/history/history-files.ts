@@ -105,7 +105,7 @@ export class HistoryFiles {
     await this.#writing
   }
 
-  /** Empty if the file cannot be read. */
+  /** Reads the file of a day; empty if it cannot be read. */
   async #readDay(day: string): Promise<Buffer> {
     const { host, damage } = this.#server
     const file = this.#fileOf(day)
@@ -204,20 +204,20 @@ export class HistoryFiles {
   }
 }
 
-/** What is shown unless somebody asks for more. */
+/** The time that the history shows unless somebody asks for more. */
 export const WEEK_MS: number = 7 * 86_400_000
 const FILES_MAX = 100
-/** A week touches eight files. The rest is room for a wrong clock. */
+/** The most full files that are kept. A week touches eight, and the rest is room for a wrong clock. */
 const FULL_FILES_MAX = 10
 const DAY_OCTETS = 4 * 1024 * 1024
-/** About as many as a file has room for. */
+/** The most lines that wait for the disk: about as many as a file has room for. */
 const WAITING_MAX = 30_000
 const TRANSITION = '{"kind":"transition",'
 
 /** A zero octet, or a line that does not begin as an event does. A line that a crash has cut short is no damage. */
 const DAMAGED = /\0|(?:^|\n)[^{\n]/
 
-/** A server that has lost these lines with its power would never send the end of a page. */
+/** The lines that are flushed to the disk. A server that had lost them with its power would never send the end of a page. */
 const DURABLE = /^\{"kind":"told",/
 
 /** The date of a time in UTC, which names the file of that day. */

@@ -70,6 +70,7 @@ export function startHistory(server: Server, registry: SourceRegistry): History 
 
 const POLL_MS = 10_000
 
+/** A change of a source as the API shows it. */
 export function printSourceChange({ isLast, ...line }: SourceLine): SourceChangeBody {
   const { at, service, site, source, by, added } = line
   const removed = line.removed.map(([address]) => address)

@@ -37,7 +37,7 @@ export class KeptConfigurations {
     await this.#prune(file)
   }
 
-  /** Undefined if it is not known any more, was too large, or has a newer format. */
+  /** The files of a revision; undefined if it is not known any more, was too large, or has a newer format. */
   async read(revision: string): Promise<FileContents | undefined> {
     const { disk, compression } = this.#host
     try {
@@ -50,7 +50,7 @@ export class KeptConfigurations {
     }
   }
 
-  /** Times only order the files, because the clock may be wrong. */
+  /** Deletes the oldest configurations. Times only order the files, because the clock may be wrong. */
   async #prune(inUse: string): Promise<void> {
     const { disk } = this.#host
     const names = await disk.list(this.#folder).catch(() => [])
@@ -74,11 +74,11 @@ export class KeptConfigurations {
   }
 }
 
-/** No file has a * in its name. */
+/** The entry that holds the format. No file has a * in its name. */
 const FORMAT_ENTRY = '*format'
 const FILES_MAX = 2000
 const OCTETS_MAX = 32 * 1024 * 1024
-/** Before compression. */
+/** The size limit of a configuration, before compression. */
 const LARGEST = 64 * 1024 * 1024
 
 function sizeOf(contents: FileContents): number {

@@ -50,7 +50,7 @@ export class OverrideHistory {
     }
   }
 
-  /** With those that servers have already forgotten. */
+  /** The overrides of a week, also those that servers have already forgotten. */
   async read(week: TimeRange): Promise<GrowingSet<Override>> {
     const made = new Map<string, Override>()
     const cleared = new Map<string, Clearing>()
@@ -114,5 +114,5 @@ export class OverrideHistory {
 }
 
 const DAY_MS = 86_400_000
-/** In a day. With their ends they take about an eighth of its file. */
+/** The most drains by alerts that are recorded in a day. With their ends they take about an eighth of its file. */
 const ALERT_DRAINS_MAX = 1000

@@ -51,11 +51,12 @@ export interface ServedFiles {
   readonly filesFormat?: number
 }
 
-/** Written at every load, and once a day. */
+/** The revision that is served. It is written at every load, and once a day. */
 type ServedLine = HistoryLine & ServedFiles & { readonly kind: 'served' }
 
 /** The shares of clients that full sites keep and take, written when they change. */
 type SharesLine = HistoryLine & { readonly kind: 'shares'; readonly shares: SitesShares }
+/** The shares of clients that full sites keep and take, as the history stores them. */
 export type SitesShares = readonly (readonly [site: string, keeps: number, takes: number])[]
 
 /** The events of the last week, as this server saw them. They survive restarts. Other features add their own kinds to `files`. */
@@ -151,7 +152,7 @@ export class History {
     if (outcome.reloaded) this.#addServed(revision, after.contents)
   }
 
-  /** Newest first. */
+  /** The changes of verdicts in a range, newest first. */
   async transitions(range: TimeRange, limit: number): Promise<readonly LoggedTransition[]> {
     const lines = await this.files.newest<TransitionLine>('transition', range, limit)
     // First verdicts get only the room that the others leave.
@@ -262,7 +263,9 @@ export class History {
   }
 }
 
-/** Shares may change at every step of the capacity, and a day has room for one line a minute. */
+/**
+ * The shortest time between two lines of shares. Shares may change at every step of the capacity, and a day has room for one line a minute.
+ */
 const SHARES_MS = 60_000
 
 function roundShare(share: number): number {

@@ -17,7 +17,7 @@ export class RunningTimes {
     this.write(at)
   }
 
-  /** Call it every few seconds. */
+  /** Notes that the server runs. Call it every few seconds. */
   poll(at: number): void {
     if (Math.abs(at - this.#seenAt) > WRITE_MS) {
       // The machine was suspended, or its clock was set.

@@ -90,14 +90,14 @@ function weighted({ address, weight = 1, since = 0 }: AddedEndpoint): Weighted {
 
 interface PastEndpoints {
   readonly added: readonly AddedEndpoint[]
-  /** Nothing has changed since. */
+  /** Whether nothing has changed since. */
   readonly isPresent: boolean
   /** False if some changes were not recorded. */
   readonly isComplete: boolean
 }
 
 const HOUR_MS = 3_600_000
-/** In an hour. One pool then takes about a third of its author's part of a day. */
+/** The most changes of one pool that are recorded in an hour. One pool then takes about a third of its author's part of a day. */
 const POOL_CHANGES_MAX = 360
 const AUTHOR_OCTETS = 4 * 1024 * 1024
 /** The size of a day's file: room for all authors together. */

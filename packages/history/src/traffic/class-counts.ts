@@ -15,7 +15,7 @@ export interface SharedClasses {
   readonly classes: readonly (readonly [clientClass: number, queries: number])[]
 }
 
-/** With fewer queries, a share of a half would be uncertain by more than 7 points. */
+/** The fewest queries by which clients are weighed. With fewer, a share of a half would be uncertain by more than 7 points. */
 export const QUERIES_MIN = 200
 /** Counts fade by a factor of e in this time, so steady traffic sums to the queries of one hour. */
 const FADING_MS = 3_600_000
@@ -28,7 +28,7 @@ export function fading(ageMs: number): number {
   return Math.exp(-Math.max(0, ageMs) / FADING_MS)
 }
 
-/** Equal for maps that give every address the same class number. A service without a map has clients that are all alike. */
+/** A text that is equal for maps that give every address the same class number. A service without a map has clients that are all alike. */
 export function fingerprint(map: ClientMap | undefined): string {
   return map?.key ?? 'none'
 }

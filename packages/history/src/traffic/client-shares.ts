@@ -41,7 +41,10 @@ interface ShareOptions {
 /** For this long, a result that is weighted by queries is reused. */
 const WEIGHTS_MS = 30_000
 
-/** A reader can ask for every service with every share of every drain, and each result takes up to a megabyte. */
+/**
+ * The most results that are cached. A reader can ask for every service with every share of every drain, and each result takes up to a
+ * megabyte.
+ */
 const KEPT_MAX = 128
 
 /** Computes in another thread which clients each site gets. Each result is cached until something changes. */
@@ -158,6 +161,7 @@ function askedPercent({ drain = '' }: ClientsRequest): number {
   return Number.parseInt(drain.split('=')[1] ?? '100', 10)
 }
 
+/** Whether a result has the clients, and is no refusal. */
 export function isComputed(result: Answer): result is ClientsBody {
   return 'moves' in result
 }

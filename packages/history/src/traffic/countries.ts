@@ -5,7 +5,10 @@ import type { Disk } from '@windrose/system'
 
 type Geography = Pick<Compiled['geography'], 'databases'>
 
-/** Steering needs no database in memory, and statistics must not cost the records of a large one. */
+/**
+ * The size limit of a database that is opened for statistics. Steering needs no database in memory, and statistics must not cost the
+ * records of a large one.
+ */
 const DATABASE_OCTETS_MAX: number = 16 * 1024 * 1024
 
 /** Finds the countries of clients: in the databases of the configuration, and in the included one in place of a large one. */

@@ -3,6 +3,7 @@ import { formatName } from '@windrose/dns'
 import { type Address, formatAddress } from '@windrose/ip'
 import { ALL, type List, Tally } from './tally.ts'
 
+/** What the answering threads count and sample. */
 export type Counting = Pick<Answering, 'takeSamples' | 'questions' | 'load'>
 
 /** Collects what the answering threads have counted and sampled, until it is taken. */

@@ -33,6 +33,7 @@ export function readReport(body: unknown): Report | undefined {
   }
 }
 
+/** Reads a saved time series, and leaves out what is malformed. */
 export function readSeries(body: unknown): SavedSeries {
   return bySpan((span) => {
     const { series, lists } = fieldsOf(fieldsOf(body)[span])
@@ -40,6 +41,7 @@ export function readSeries(body: unknown): SavedSeries {
   })
 }
 
+/** Reads the counts by client class, and leaves out what is malformed. */
 export function readClasses(body: unknown): readonly SharedClasses[] {
   return listOf(body, CLASS_COUNTS_MAX).flatMap((one) => {
     const { service, map, classes } = fieldsOf(one)
@@ -72,10 +74,12 @@ function listOf(body: unknown, max: number): readonly unknown[] {
   return Array.isArray(body) ? body.slice(0, max) : []
 }
 
+/** The pairs in a list, at most `max`. */
 export function pairsOf(body: unknown, max: number): (readonly unknown[])[] {
   return listOf(body, max).filter((pair): pair is unknown[] => Array.isArray(pair) && pair.length === 2)
 }
 
+/** Whether a value is a number that can be a count. */
 export function isAmount(value: unknown): value is number {
   return typeof value === 'number' && value >= 0 && value <= Number.MAX_SAFE_INTEGER
 }

@@ -4,7 +4,7 @@ import type { SharedClasses } from './class-counts.ts'
 import { isAmount, pairsOf, type Report, readClasses, readReport, readSeries } from './report.ts'
 import type { SavedSeries } from './time-series.ts'
 
-/** Times are in epoch milliseconds. */
+/** The content of the traffic file. Times are in epoch milliseconds. */
 export interface SavedTraffic {
   readonly at: number
   readonly firstAt: number | undefined
@@ -40,7 +40,7 @@ export class TrafficFile {
     return read !== undefined && 'content' in read ? readSavedTraffic(read.content) : undefined
   }
 
-  /** Never rejects. Of several failures in a row, the first is logged. */
+  /** Writes the file. Never rejects. Of several failures in a row, the first is logged. */
   async save(traffic: () => SavedTraffic): Promise<void> {
     try {
       await this.#file.save(traffic)

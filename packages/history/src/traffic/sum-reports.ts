@@ -13,6 +13,7 @@ const FRESH_MS = 2 * REPORT_MS
 /** Time between two reports of an idle server. */
 export const IDLE_REPORT_MS = 300_000
 
+/** Which statistics a caller asks for. */
 export interface Asked {
   readonly span: Span
   /** Keys of each list. */

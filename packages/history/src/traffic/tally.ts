@@ -12,12 +12,15 @@ export const TOPS = [
   'resolversWithSubnet',
   'resolversWithoutSubnet',
 ] as const
+/** One of the `TOPS`. */
 export type Top = (typeof TOPS)[number]
 
-/** `queries` has the one key ALL. */
+/** The name of a list in a `QueryTally`. `queries` has the one key ALL_QUERIES. */
 export type List = Top | 'sites' | 'queries'
+/** The only key of the list `queries`. */
 export const ALL = ''
 
+/** A `QueryTally` as servers share and save it. */
 export type SharedTally = Readonly<Partial<Record<List, Counts>>>
 
 /** Queries by list and key. */
@@ -51,6 +54,7 @@ function topOf(counts: ReadonlyMap<string, number>, max: number): Counts {
     .map(([key, queries]) => [key, Math.round(queries * 100) / 100])
 }
 
+/** The number of all queries in a tally. */
 export function queriesOf(tally: SharedTally): number {
   return tally.queries?.[0]?.[1] ?? 0
 }

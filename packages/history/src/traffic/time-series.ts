@@ -5,6 +5,7 @@ import { type List, type SharedTally, Tally, TOPS } from './tally.ts'
 const MINUTE = 60_000
 const HOUR = 60 * MINUTE
 
+/** How far statistics look back: an hour, a day or a week. */
 export type Span = TrafficBody['span']
 
 /** How far back each span goes, the steps of its series, and the longer steps in which its lists forget. */
@@ -14,6 +15,7 @@ export const SPANS: Readonly<Record<Span, Readonly<Record<'ms' | 'stepMs' | 'lis
   week: { ms: 168 * HOUR, stepMs: HOUR, listStepMs: 12 * HOUR },
 }
 
+/** Makes a record with a value for each span. */
 export function bySpan<T>(make: (span: Span) => T): Record<Span, T> {
   return { hour: make('hour'), day: make('day'), week: make('week') }
 }
@@ -21,13 +23,15 @@ export function bySpan<T>(make: (span: Span) => T): Record<Span, T> {
 /** Tallies by the time at which their step begins, in epoch milliseconds. */
 export type Steps = readonly (readonly [at: number, tally: SharedTally])[]
 
+/** A `TimeSeries` as servers share and save it. */
 export type SavedSeries = Readonly<Record<Span, { readonly series: Steps; readonly lists: Steps }>>
 
 /** Keys of a list that are kept of a finished step, and shared. */
 export const KEYS_KEPT = 100
-/** The present step has more room, so that a key can work its way up. */
+/** The keys of a list in the present step. It has more room than a finished one, so that a key can work its way up. */
 export const KEYS_OPEN = 400
 
+/** The lists that a time series keeps. */
 export const LISTS: readonly List[] = ['queries', ...TOPS]
 const SERIES: readonly List[] = ['queries', 'sites']
 
@@ -65,7 +69,7 @@ export class TimeSeries {
   }
 }
 
-/** Also drops steps that a wrong clock has put far into the future. */
+/** The steps that lie in a span. It also drops those that a wrong clock has put far into the future. */
 function within(steps: Steps, now: number, ms: number): Steps {
   return steps.filter(([at]) => Math.abs(now - at) < ms)
 }

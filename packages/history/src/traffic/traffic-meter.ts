@@ -67,7 +67,7 @@ export class Traffic {
     }
   }
 
-  /** Call it every TRAFFIC_POLL_MS. */
+  /** Takes the counts of the answering threads. Call it every TRAFFIC_POLL_MS. */
   poll(): void {
     const counting = this.#server.answering.current
     if (counting === undefined) return

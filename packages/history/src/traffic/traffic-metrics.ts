@@ -1,6 +1,6 @@
 import type { Metric, Server } from '@windrose/core'
 
-/** From an answer that is copied to one that waits for a processor. */
+/** The upper bounds of the buckets: from an answer that is copied to one that waits for a processor. */
 const ANSWER_BOUNDS_US: readonly number[] = [1, 2.5, 5, 10, 25, 50, 100, 250, 1000, 10_000]
 
 /** The times from reading a query to having its response, estimated from the sample. */

@@ -29,7 +29,10 @@ export function startTraffic(server: Server): { readonly traffic: Traffic; reado
   return { traffic, clientShares }
 }
 
-/** Each server and agent queries each address every 5 s. One query a second leaves room for several addresses. */
+/**
+ * The most queries a second that the fleet's checks send to this server. Each server and agent queries each address every 5 s. One query a
+ * second leaves room for several addresses.
+ */
 function ownRateMax({ served, fleet }: Server): number {
   return served.current.compiled.configuration.server.checksNameServers ? fleet.peers.length + 1 : 0
 }

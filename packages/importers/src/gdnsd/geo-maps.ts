@@ -118,6 +118,7 @@ function areaWithin(draft: Draft, outer: string, { key, position }: VscfEntry): 
   return `city:${country}/${key}`
 }
 
+/** A geoip resource of gdnsd: its name and its datacenters. */
 export interface MappedSites {
   readonly name: string
   readonly sites: ReadonlyMap<string, PlanPart>

@@ -127,7 +127,10 @@ function readZone(draft: Draft, { path, apex, resources, ttls }: Zone): void {
   draft.zone(formatName(apex), { header: `$TTL ${ttls.usual}\n`, pieces, steer })
 }
 
-/** All modes of `reflect` but `dns` answer with the client subnet if the query has one: gdnsd-plugin-reflect(8). */
+/**
+ * Reports how the service that replaces a `reflect` resource differs. All modes of `reflect` but `dns` answer with the client subnet if the
+ * query has one: gdnsd-plugin-reflect(8).
+ */
 function reportReflect(draft: Draft, { text, position }: Piece, key: string): void {
   const what = `${quote(text)}: the service "whoami" answers with TTL 0`
   if (key === 'reflect!dns') draft.change(position, `${what}, and also answers TXT`)

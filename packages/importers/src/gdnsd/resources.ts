@@ -140,7 +140,10 @@ export class Resources {
     own.delete('plugin')
     return this.#planOf({ plugin: inner, entry: own.size === 0 ? entry : { ...entry, value: own }, inherited }, open)
   }
-  /** All addresses that are up. If less than `up_thresh` of them are up, the next datacenter is used. */
+  /**
+   * Converts a `multifo` resource, which answers all addresses that are up. If less than `up_thresh` of them are up, the next datacenter is
+   * used.
+   */
   #multifo(settings: GdnsdSettings, entry: VscfEntry): Plan {
     const panic = settings.number('up_thresh') ?? 0.5
     const checks = this.#checks(settings)
@@ -157,7 +160,7 @@ export class Resources {
     return { draw: 'all', endpoints, panic }
   }
 
-  /** The primary while it is up, otherwise the secondary. */
+  /** Converts a `simplefo` resource, which answers the primary while it is up, otherwise the secondary. */
   #simplefo(settings: GdnsdSettings): Plan {
     const checks = this.#checks(settings)
     const sites = ['primary', 'secondary'].flatMap((name): [string, PlanPart][] => {

@@ -10,6 +10,7 @@ import type { Hash, VscfEntry } from './vscf.ts'
  */
 export type ServiceTypes = (name: string) => readonly YamlValue[] | undefined
 
+/** Reads gdnsd's `service_types`, which become checks. */
 export function readServiceTypes(draft: Draft, types: Hash): ServiceTypes {
   const known = new Map<string, readonly YamlValue[]>()
   return (name) => {

@@ -45,15 +45,17 @@ export class GdnsdSettings {
   }
 }
 
+/** The value if it is a hash, otherwise an empty one. */
 export function hashOf(value: Vscf | undefined): Hash {
   return value instanceof Map ? (value as Hash) : new Map()
 }
 
+/** The texts of a value. A single text counts as a list of one. */
 export function textsOf(value: Vscf): readonly string[] {
   return (Array.isArray(value) ? value : [value]).filter((item) => typeof item === 'string')
 }
 
-/** Prints an entry for findings, such as `up_thresh => 20`. */
+/** Formats an entry for findings, such as `up_thresh => 20`. */
 export function quoteEntry({ key, value }: VscfEntry): string {
   if (typeof value === 'string') return `${key} => ${value.slice(0, 60)}`
   return `${key} => ${value instanceof Map ? '{...}' : `[${textsOf(value).join(', ').slice(0, 60)}]`}`

@@ -8,8 +8,10 @@ import { commentsAbove } from '../source-value.ts'
 
 /** A value of gdnsd's configuration language: a text, a list or a hash. */
 export type Vscf = string | readonly Vscf[] | Hash
+/** A hash of gdnsd's configuration language. */
 export type Hash = ReadonlyMap<string, VscfEntry>
 
+/** One key of a hash, with its value and its position. */
 export interface VscfEntry extends Origin {
   readonly key: string
   readonly value: Vscf

@@ -86,7 +86,7 @@ function configurationsNear(files: YamlFiles, folder: string): string[] {
     })
 }
 
-/** A zone may have more files than the one that was named. */
+/** The files of the zone that a named file belongs to. A zone may have more files than that one. */
 function aroundFile(search: Search, path: string): FoundFile[] {
   const folder = dirname(path)
   const isPart = /^[$.]/.test(basename(path)) || !stemOf(path).includes('.') || resolve(folder).endsWith('.')
@@ -112,7 +112,7 @@ function searchFolder(search: Search, folder: string, depth: number): FoundFile[
   })
 }
 
-/** Enough for `repository/zones/example.com./`. */
+/** How many folders deep the search goes. That is enough for `repository/zones/example.com./`. */
 const DEPTH_MAX = 3
 
 function recordFilesIn({ draft, files }: Search, folder: string): string[] {

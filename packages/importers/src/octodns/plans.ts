@@ -13,7 +13,7 @@ import type { SourceValue } from '../source-value.ts'
 export interface OctodnsRecord {
   readonly owner: Name
   readonly type: string
-  /** Seconds. */
+  /** The TTL in seconds. */
   readonly ttl: number
   /** Whether the record has no TTL, and the default of its provider is not known. */
   readonly isTtlAssumed: boolean
@@ -24,7 +24,7 @@ export interface OctodnsRecord {
   readonly lua?: SourceValue
 }
 
-/** `values`, or `value` alone. */
+/** The values of a record: `values`, or `value` alone. */
 export function valuesOf(view: SourceValue): readonly SourceValue[] {
   return (view.at('values') ?? view.at('value'))?.items ?? []
 }
@@ -134,7 +134,7 @@ function fallbacksOf(
   return fallbacks
 }
 
-/** `NA`, `NA-US` or `NA-US-KY`. */
+/** The area of a geo code of octoDNS: `NA`, `NA-US` or `NA-US-KY`. */
 function areaOfCode(draft: Draft, code: string, position: Position): string | undefined {
   const [continent, country, subdivision] = code.split('-')
   const area = areaOf({ continent, country, subdivision })
@@ -174,7 +174,7 @@ function endpointsOf(
   })
 }
 
-/** `octodns.healthcheck`: without it `https://ADDRESS/_dns` with the name of the record. */
+/** The check of a record, from `octodns.healthcheck`. By default it is `https://ADDRESS/_dns` with the name of the record. */
 function checkOf(draft: Draft, record: OctodnsRecord): YamlValue | undefined {
   const check = record.view.at('octodns', 'healthcheck')
   const { position } = check ?? record.view
@@ -201,6 +201,7 @@ function checkOf(draft: Draft, record: OctodnsRecord): YamlValue | undefined {
   )
 }
 
+/** Names a record in findings, such as `www.example.com A`. */
 export function title({ owner, type }: OctodnsRecord): string {
   return `${formatName(owner).slice(0, -1)} ${type}`
 }

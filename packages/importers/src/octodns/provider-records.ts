@@ -18,6 +18,7 @@ export interface ZoneNames {
   readonly siteOf: SiteOf
 }
 
+/** The types of octoDNS records that can become steered names. */
 export const STEERED: readonly string[] = ['A', 'AAAA', 'CNAME', 'ALIAS']
 
 /** The plan of a name's steered records. Aliases of Route 53 and LUA records are converted as by the importers of their programs. */
@@ -75,7 +76,7 @@ function planOfScript(
   return unlessFault(subject, () => planOfCode({ ...subject, type, as, siteOf, code: codeOf(record), included }))
 }
 
-/** The name of an alias is relative to the zone, unless it is that of a service of Amazon. */
+/** The target of an alias. Its name is relative to the zone, unless it is that of a service of Amazon. */
 function targetOf({ apex }: ZoneNames, alias: SourceValue): Name | undefined {
   const text = asciiName(alias.textAt('name') ?? '')
   const name = readName(isAbsolute(alias) ? text.replace(/\.?$/, '.') : text || '@', apex)
@@ -105,7 +106,7 @@ export function resolveAlias(zone: ZoneNames, first: OctodnsRecord): OctodnsReco
   return record
 }
 
-/** In seconds. An alias has the TTL of its target. */
+/** The TTL of a record, in seconds. An alias has the TTL of its target. */
 export function ttlOf(zone: ZoneNames, written: OctodnsRecord): number {
   const record = resolveAlias(zone, written)
   return record === undefined || record.alias !== undefined ? ALIAS_TTL : record.ttl

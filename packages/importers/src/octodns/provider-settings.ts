@@ -1,7 +1,7 @@
 import type { Draft } from '../draft.ts'
 import type { SourceValue } from '../source-value.ts'
 
-/** In seconds. */
+/** The TTL of octoDNS for records without one, in seconds. */
 export const DEFAULT_TTL = 3600
 
 /** The settings of a YamlProvider. `env/NAME` and `env/NAME/DEFAULT` come from the environment, as in octodns/secret/environ.py. */
@@ -16,7 +16,7 @@ export class ProviderSettings {
     return this.#view.position.file
   }
 
-  /** In seconds; undefined if `default_ttl` is missing or invalid. */
+  /** The `default_ttl` in seconds; undefined if it is missing or invalid. */
   get ttl(): number | undefined {
     const text = this.text('default_ttl')?.trim() ?? ''
     return /^\d+(\.\d*)?$/.test(text) ? Math.floor(Number(text)) : undefined
@@ -27,7 +27,7 @@ export class ProviderSettings {
     return name === undefined ? this.#view.textAt(key) : (environment(name) ?? fallback)
   }
 
-  /** A variable gives a number or a text, and to Python even the text "false" is true. */
+  /** Reads a switch. A variable gives a number or a text, and to Python even the text "false" is true. */
   flag(key: string): boolean {
     return this.#view.flagAt(key) ?? Number(this.text(key) ?? 0) !== 0
   }

@@ -9,7 +9,7 @@ import { DEFAULT_TTL, ProviderSettings } from './provider-settings.ts'
 
 /** A zone, and the files that have its records. */
 export interface OctodnsZone {
-  /** In ASCII and lower case, without the final dot. */
+  /** The name in ASCII and lower case, without the final dot. */
   readonly name: string
   readonly files: readonly RecordFile[]
   /** Its entry in the configuration of octoDNS, if one was found. */
@@ -22,6 +22,7 @@ export interface OctodnsZone {
   readonly processors?: readonly SourceValue[]
 }
 
+/** A YAML file with records of a zone. */
 export interface RecordFile {
   readonly path: string
   /** The `default_ttl` of its provider in seconds; undefined if the provider is not known. */
@@ -35,10 +36,12 @@ export function isConfiguration(root: SourceValue | undefined): root is SourceVa
   return root?.at('providers') !== undefined && root.at('zones') !== undefined && !root.at('zones')!.items.some(hasType)
 }
 
+/** Whether a value has a `type`, as a record does. */
 export function hasType(record: SourceValue): boolean {
   return record.textAt('type') !== undefined
 }
 
+/** Normalizes the name of a zone: ASCII, lower case, and no final dot. */
 export function zoneName(text: string): string {
   return asciiName(text.replace(/\.$/, '')).toLowerCase()
 }
@@ -139,6 +142,7 @@ function filesOf(
     .map((path) => ({ path, ttl, replaces }))
 }
 
+/** The paths of the YAML files in a folder. */
 export function yamlFilesIn(draft: Draft, folder: string): string[] {
   return (listFolder(draft, folder) ?? []).filter((name) => /\.ya?ml$/.test(name)).map((name) => join(folder, name))
 }

@@ -19,7 +19,7 @@ const FIELDS: Readonly<Record<string, string>> = {
   LOC: 'lat_degrees lat_minutes lat_seconds lat_direction long_degrees long_minutes long_seconds long_direction altitude size precision_horz precision_vert',
 }
 
-/** Prints a value in presentation format. */
+/** Formats a value of an octoDNS record in presentation format. */
 export function rdataOf(type: string, value: SourceValue): string | { readonly problem: string } {
   if (type === 'TXT' || type === 'SPF')
     return value.text === undefined ? { problem: 'expected a string' } : formatText(value.text)
@@ -44,12 +44,15 @@ export function hasLoneBackslash(value: SourceValue): boolean {
   return (value.textAt('regexp') ?? '').replace(/\\([\\"]|\d{3})/g, '').includes('\\')
 }
 
-/** octoDNS puts a field between quotes as it is, so it has the escapes of a master file already. It must not end the quotes early. */
+/**
+ * Quotes a field for a master file. octoDNS puts a field between quotes as it is, so it has the escapes of a master file already. It must
+ * not end the quotes early.
+ */
 function quoteField(text: string): string {
   return `"${text.replace(/\\.|["\\]/g, (found) => found.padStart(2, '\\'))}"`
 }
 
-/** octoDNS writes a semicolon as `\;`, and accepts a text that is already split: `"one" "two"`. */
+/** Formats the value of a TXT record. octoDNS writes a semicolon as `\;`, and accepts a text that is already split: `"one" "two"`. */
 function formatText(text: string): string {
   const whole = text.replace(/^"([\s\S]*)"$/, '$1').replaceAll('" "', '')
   return quoteStrings(whole.replaceAll('\\;', ';'))

@@ -11,7 +11,7 @@ export class ZoneRecords {
   readonly #draft: Draft
   readonly #apex: Name
   readonly #targets: readonly string[] | undefined
-  /** By owner and type as written. */
+  /** The records, by owner and type as written. */
   readonly #records = new Map<string, readonly OctodnsRecord[]>()
 
   constructor(draft: Draft, apex: Name, { entry }: OctodnsZone) {
@@ -95,7 +95,7 @@ function joinComments(name: Origin, { above = [], ...own }: Origin): Origin {
   return { ...own, above: [name.above ?? [], name.beside ?? [], above].flat() }
 }
 
-/** octoDNS ignores `proxied` on other types. */
+/** The types that Cloudflare can proxy. octoDNS ignores `proxied` on other types. */
 const PROXIABLE_TYPES: ReadonlySet<string> = new Set(['A', 'AAAA', 'ALIAS', 'CNAME'])
 
 /** Reports the settings of a record that have an effect and are not imported. */
@@ -116,7 +116,10 @@ function reportOptions(draft: Draft, record: OctodnsRecord): void {
   }
 }
 
-/** A switch that is off has none. Checks take over the interval and threshold of Route 53; its latency graphs change no answer. */
+/**
+ * Whether an option changes anything that is not imported. A switch that is off does not. Checks take over the interval and threshold of
+ * Route 53; its latency graphs change no answer.
+ */
 function hasEffect(path: string, option: SourceValue): boolean {
   if (/^route53\.healthcheck\.(request_interval|failure_threshold|measure_latency)$/.test(path)) return false
   // This one has a finding of its own.

@@ -6,7 +6,7 @@ import type { ImportOptions } from '../import-options.ts'
 /** The site at the location of an address; undefined if no database has it. */
 export type SiteOf = (address: string) => string | undefined
 
-/** The database is opened at the first call. */
+/** Makes a function that finds the site of an address. The database is opened at the first call. */
 export function createSiteOf(draft: Draft, { databases = [] }: ImportOptions): SiteOf {
   let database: ReturnType<typeof openDatabase> | undefined
   return (text) => {

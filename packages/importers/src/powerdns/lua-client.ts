@@ -11,9 +11,10 @@ export interface ClientAreas {
   readonly isIpv6: boolean
 }
 
+/** The kinds of areas that Lua code can test. */
 export type AreaLevel = 'network' | 'asn' | 'place'
 
-/** windrose tests networks first, then AS numbers, then places. */
+/** The kind of an area. windrose tests networks first, then AS numbers, then places. */
 export function levelOf(area: string): AreaLevel {
   return area.startsWith('asn:') ? 'asn' : readPrefix(area) === undefined ? 'place' : 'network'
 }
@@ -51,7 +52,7 @@ export class SampleClient {
     throw new LuaFault('region() needs a country() before it')
   }
 
-  /** With a legacy database, the number begins with `AS`. */
+  /** Whether the client is in an AS. With a legacy database, the number begins with `AS`. */
   isInAs(text: string): boolean {
     const number = text.replace(/^as(?=\d)/i, '')
     if (!/^\d+$/.test(number)) throw new LuaFault(`${number} is not an area`)

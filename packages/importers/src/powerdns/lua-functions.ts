@@ -6,7 +6,7 @@ import { type Picking, pick } from './picks.ts'
 
 /** A property of the client that has too many values to try them all. Code can only compare it, or answer with it. */
 export class ClientProperty {
-  /** `shown` is a text that contains the address. */
+  /** Which property it is. `shown` is a text that contains the address. */
   readonly of: 'address' | 'resolver' | 'shown' | 'region' | 'asn' | 'other'
 
   constructor(of: ClientProperty['of']) {
@@ -178,7 +178,7 @@ export class PowerdnsHost implements LuaHost {
   }
 }
 
-/** Tests all items, also after a match, so that the client notes each area. */
+/** Whether any item passes a test. It tests all items, also after a match, so that the client notes each area. */
 function isAny(value: LuaValue, test: (text: string) => boolean): boolean {
   return itemsOf(value)
     .map((item) => test(textOf(item)))

@@ -127,7 +127,7 @@ function pickUp(
   return { by: 'order', sites: new Map(plans.map((plan, i) => [names[i] ?? `backup-${i}`, { plan }])) }
 }
 
-/** PowerDNS looks up the location of each address; here each location becomes a site with coordinates. */
+/** The plan of `pickclosest`. PowerDNS looks up the location of each address; here each location becomes a site with coordinates. */
 function closest({ siteOf }: Picking, endpoints: readonly PlannedEndpoint[]): Plan {
   const sites = new Map<string, PlanPart & { readonly plan: Draw }>()
   for (const endpoint of endpoints) {

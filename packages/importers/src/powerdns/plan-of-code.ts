@@ -8,6 +8,7 @@ import { type AreaLevel, type ClientAreas, levelOf, SampleClient } from './lua-c
 import { ClientProperty, type Lookup, PowerdnsHost, type RecordRuns } from './lua-functions.ts'
 import { type Picking, planOfValue } from './picks.ts'
 
+/** The code of a LUA record, with its context. */
 export interface CodeToRun extends Picking {
   readonly code: string
   /** Returns the code of the LUA records that others include, by name. */
@@ -15,7 +16,7 @@ export interface CodeToRun extends Picking {
   readonly lookUp?: Lookup
 }
 
-/** The record answers with the address of the client. */
+/** Thrown when a record answers with the address of the client. */
 export class ShownClient extends LuaFault {}
 
 /**
@@ -119,9 +120,11 @@ class Runs {
   }
 }
 
-/** PowerDNS stops a record after 1,000 instructions by default; here it runs once for each area. */
+/**
+ * The most steps for all runs of one record. PowerDNS stops a record after 1,000 instructions by default; here it runs once for each area.
+ */
 const STEPS_MAX = 1_000_000
-/** Beyond this, the answers count as different. */
+/** The most comparisons of answers. Beyond this, the answers count as different. */
 const COMPARISONS_MAX = 5000
 
 /** Returns what `convert` does; if the code has no equivalent, reports that. */

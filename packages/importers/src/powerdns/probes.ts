@@ -8,7 +8,10 @@ import { LuaFault, type LuaValue, tableOf, textOf } from './lua/values.ts'
 /** The options of `ifportup`, `ifurlup` or `ifurlextup`. It remembers which were read, so that none is dropped in silence. */
 export class CheckOptions {
   readonly #fields: ReadonlyMap<string, LuaValue>
-  /** The first probe decides at once here, so no check is ever incomplete. */
+  /**
+   * The options that were read. The first probe decides at once here, so no check is ever incomplete, and `failOnIncompleteCheck` counts as
+   * read.
+   */
   readonly #read = new Set(['failOnIncompleteCheck'])
 
   constructor(table: LuaValue) {
@@ -37,7 +40,7 @@ export class CheckOptions {
   }
 }
 
-/** In seconds. A larger timeout was meant in milliseconds. */
+/** The longest timeout, in seconds. A larger one was meant in milliseconds. */
 const TIMEOUT_MAX = 10
 
 /** The settings that all types of checks have. */
@@ -49,6 +52,7 @@ export function timesOf({ draft, position, name }: FindingSubject, options: Chec
   return { interval, timeout, rise: 1, fall: options.number('minimumFailures', 1) }
 }
 
+/** The probe of `ifportup`. */
 export function portProbe(port: LuaValue, options: CheckOptions): Probe {
   return { type: 'tcp', port: Number(textOf(port)), source: sourceOf(options) }
 }
@@ -60,6 +64,7 @@ function sourceOf(options: CheckOptions): string | undefined {
   return source
 }
 
+/** The probe of `ifurlup`. */
 export function urlProbe({ draft, position, name }: FindingSubject, value: LuaValue, options: CheckOptions): Probe {
   const text = textOf(value)
   const url = URL.canParse(text) ? new URL(text) : undefined
@@ -89,7 +94,7 @@ export function urlProbe({ draft, position, name }: FindingSubject, value: LuaVa
 /** The most that a check reads. PowerDNS searches the whole body. */
 const BODY_MAX = 1_048_576
 
-/** A key of a Lua table cannot have a hyphen without quotes, so PowerDNS takes an underscore for one. */
+/** The headers of a probe. A key of a Lua table cannot have a hyphen without quotes, so PowerDNS takes an underscore for one. */
 function headersOf({ username, password }: URL, options: CheckOptions): Map<string, YamlValue> {
   const login = decodePercents(`${username}:${password}`)
   const headers = section({
@@ -103,7 +108,7 @@ function headersOf({ username, password }: URL, options: CheckOptions): Map<stri
   return headers
 }
 
-/** The URL of `ifurlextup` is on another server, so a command checks it. */
+/** The probe of `ifurlextup`. Its URL is on another server, so a command checks it. */
 export function externalProbe({ draft, position }: FindingSubject, url: LuaValue, options: CheckOptions): Probe {
   const script = addScript(draft, 'url-is-up', URL_IS_UP, position)
   const command = [script, textOf(url), options.text('httpcode') ?? '200', options.text('stringmatch') ?? []]
@@ -111,7 +116,7 @@ export function externalProbe({ draft, position }: FindingSubject, url: LuaValue
 }
 
 /**
- * Arguments: the URL, the status, and a text that the body must contain. curl writes the status behind the body. Like PowerDNS, it
- * follows redirects and does not verify certificates.
+ * The script of an external probe. Arguments: the URL, the status, and a text that the body must contain. curl writes the status behind the
+ * body. Like PowerDNS, it follows redirects and does not verify certificates.
  */
 const URL_IS_UP = `case $(curl -ksSL -w '%{http_code}' -- "$1") in *"$3"*"$2") ;; *) false ;; esac`

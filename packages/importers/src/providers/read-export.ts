@@ -52,5 +52,5 @@ export function readExport(
   return { records, errors }
 }
 
-/** Each is written out, and so takes a line of the new zone file. */
+/** The most records that $GENERATE may make. Each is written out, and so takes a line of the new zone file. */
 const GENERATED_MAX = 100_000

@@ -8,15 +8,15 @@ export interface Remarks {
   readonly written: string
   readonly lastLine: number
   /**
-   * The record is not one of the DNS, and another stands in for it. For an `alias`, that is a PTR record with its target. A `service`
-   * of the provider, such as web forwarding, has addresses that the file does not show. An `https alias` has the HTTPS records of its
-   * target.
+   * What the record stands in for, if the provider's record is not one of the DNS. An `alias` is written as a PTR record with its target. A
+   * `service` of the provider, such as web forwarding, has addresses that the file does not show. An `https alias` has the HTTPS records of
+   * its target.
    */
   readonly standsFor?: 'alias' | 'service' | 'https alias' | undefined
-  /** Route 53 chooses among the records of this name by this policy. */
+  /** The policy by which Route 53 chooses among the records of this name. */
   readonly routing?: string | undefined
   readonly isProxied: boolean
-  /** Neither the record nor $TTL gives its TTL. */
+  /** Whether neither the record nor $TTL gives its TTL. */
   readonly lacksTtl: boolean
   /** Its last word, if that has several labels and no final dot. */
   readonly undotted?: string | undefined
@@ -67,12 +67,18 @@ interface Export {
 
 type Respelt = Partial<Remarks> & { readonly words: readonly string[] }
 
-/** The SOA record names a server of the provider. A mere NS record may delegate a subdomain to it. */
+/**
+ * Whether an export is from a provider: its SOA record names one of the provider's servers. A mere NS record may only delegate a subdomain
+ * to it.
+ */
 function isFrom(text: string, server: RegExp): boolean {
   return server.test(/^[^;\n]*?[ \t]SOA[ \t]+(\S+)/im.exec(text)?.[1] ?? '')
 }
 
-/** DigitalOcean writes the text of a record as it is, up to the end of the line. With a backslash or a quote, it is ambiguous. */
+/**
+ * Matches a TXT record without quotes. DigitalOcean writes the text of a record as it is, up to the end of the line. With a backslash or a
+ * quote, it is ambiguous.
+ */
 const BARE_TEXT = /^(\S+[ \t]+\d+[ \t]+IN[ \t]+TXT[ \t]+)([^\s"\\][^"\\\r\n]*)(?=\r?$)/gm
 
 function quoteText(_: string, head: string, text: string): string {
@@ -112,7 +118,7 @@ function respellRecord(file: Export, { words, isIndented }: Entry, own: string):
   }
 }
 
-/** These stand in place of the class in an alias. */
+/** The words that stand in place of the class in an alias. */
 const CLOUDS = ['AWS', 'AZURE']
 const PROXIED = 'cf-proxied:true'
 
@@ -169,7 +175,7 @@ function doubtText({ isRoute53 }: Export, rdata: readonly Word[], comment: strin
   return undefined
 }
 
-/** Providers take a text of any length, and serve it as strings of 255 octets. */
+/** Quotes a text, and splits it if it is long. Providers take a text of any length, and serve it as strings of 255 octets. */
 function quoteAll(text: string): string {
   const split = splitString(text)
   return split === text ? `"${text}"` : split

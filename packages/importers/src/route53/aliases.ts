@@ -7,12 +7,12 @@ import type { FindingSubject } from '../plan-by-area.ts'
 /** How a name outside the zone is served: as a CNAME, or with its addresses. */
 export type ServedAs = 'cname' | 'alias'
 
-/** An alias of a name outside the zone has a TTL that Amazon sets. In seconds. */
+/** The TTL that Amazon gives an alias of a name outside the zone, in seconds. */
 export const ALIAS_TTL = 60
 
 /** A name whose records may be aliases of Route 53. Its position is that of its AAAA record. */
 interface AliasedName extends FindingSubject {
-  /** Not at the apex, nor beside other types. */
+  /** Whether the name can become a CNAME. It cannot at the apex, nor beside other types. */
   readonly canBeCname: boolean
   /** Returns a plan for each type that the name has, A before AAAA. */
   readonly plansOf: (as: ServedAs) => readonly Plan[]
@@ -51,6 +51,7 @@ function namesKey(plan: Plan): string {
   return valueKey([plan.by, sites])
 }
 
+/** All endpoints of a plan, at any depth. */
 export function endpointsOf(plan: Plan): readonly PlannedEndpoint[] {
   return 'draw' in plan ? plan.endpoints : [...plan.sites.values()].flatMap((part) => endpointsOf(part.plan))
 }

@@ -7,6 +7,7 @@ import { addProbe } from '../probe.ts'
 import type { SourceValue } from '../source-value.ts'
 import { fixedAnswer, type HealthChecks, type Owners, type RecordSet } from './record-sets.ts'
 
+/** A record set that uses a health check. */
 export interface CheckedSet {
   readonly id: string
   readonly position: Position

@@ -18,7 +18,7 @@ export interface HostedZone {
   readonly blocks: ReadonlyMap<string, readonly string[]>
 }
 
-/** Which records are steered. */
+/** The types of Route 53 records that can become steered names. */
 export const STEERED: readonly string[] = ['A', 'AAAA', 'CNAME']
 
 /** The plan of a name; undefined if it has no answer. */
@@ -136,7 +136,10 @@ function areasOf(draft: Draft, blocks: HostedZone['blocks'], set: RecordSet): re
   return area === undefined ? [] : [area]
 }
 
-/** If the sites of an area are down, Route 53 continues with those of the surrounding area, and finally with the default. */
+/**
+ * Appends the fallback sites to each area. If the sites of an area are down, Route 53 continues with those of the surrounding area, and
+ * finally with the default.
+ */
 function withFallbacks(
   draft: Draft,
   areas: ReadonlyMap<string, readonly string[]>,
@@ -243,7 +246,7 @@ function siteOf({ view, owner }: RecordSet): string {
   )
 }
 
-/** `www.example.com A, blue`. */
+/** Names a record set in findings, such as `www.example.com A, blue`. */
 export function title({ owner, type, view }: RecordSet): string {
   const id = view.textAt('SetIdentifier')
   return `${formatName(owner).slice(0, -1)} ${type}${id === undefined ? '' : `, ${id}`}`

@@ -83,7 +83,7 @@ const NAMES: ReadonlySet<string> = new Set([
   'SetIdentifier',
 ])
 
-/** Route 53 writes special characters as octal escapes, `\\052` for an asterisk; master files use decimal ones. */
+/** Converts Route 53's octal escapes, such as `\\052` for an asterisk, to the decimal ones of master files. */
 export function fromOctal(text: string): string {
   return text.replace(/\\(?:([0-3][0-7]{2})|[\s\S])/g, (found, digits: string | undefined) => {
     if (digits === undefined) return found
@@ -92,6 +92,7 @@ export function fromOctal(text: string): string {
   })
 }
 
+/** Reads a name as Route 53 writes it: absolute, and with octal escapes. */
 export function readRoute53Name(text: string): Name | { readonly problem: string } {
   return readName(fromOctal(text.endsWith('.') ? text : `${text}.`))
 }

@@ -10,7 +10,10 @@ export function upgradeConfigurationText(text: string): string {
   return EARLIER_WORD.test(text) ? editYaml(text, upgradeFleetSettings) : text
 }
 
-/** The same for a file that a server has stored. It loses its earlier machine settings too, which nothing reads from such a copy. */
+/**
+ * Like `upgradeConfigurationText`, for a file that a server has stored. It loses its earlier machine settings too, which nothing reads from
+ * such a copy.
+ */
 export function upgradeStoredText(text: string): string {
   if (!EARLIER_WORD.test(text)) return text
   return editYaml(text, (entries) => {

@@ -12,13 +12,13 @@ export function guessText(octets: Uint8Array): string | undefined {
   return tidy(new TextDecoder(isLittle ? 'utf-16le' : isBig ? 'utf-16be' : 'utf-8').decode(octets))
 }
 
-/** What they read in all other files, except zone files. */
+/** The text that releases up to 0.7.0 read in a file that is neither UTF-8 nor UTF-16, and no zone file. */
 export function readWindows1252(octets: Uint8Array): string {
   // Without `stream`, some versions of Node read Latin-1.
   return tidy(new TextDecoder('windows-1252').decode(octets, { stream: true }))
 }
 
-/** A zone file kept such octets, so only its line ends change. */
+/** Gives a zone file line feeds. It kept octets that are not UTF-8, so nothing else changes. */
 export function withLineFeeds(octets: Uint8Array): Uint8Array {
   return Buffer.from(Buffer.from(octets).toString('latin1').replace(LINE_END, '\n'), 'latin1')
 }

@@ -1,8 +1,8 @@
 import { parseDocument, Scalar, visit } from 'yaml'
 
 /**
- * Releases up to 0.7.0 took U+FFFD in a value of YAML as it was. So they did with characters that look like spaces, if a team had
- * sent them through the API. Today both are refused unless they are escaped, so this escapes them. Never throws.
+ * Escapes the characters that YAML files may no longer have as they are. Releases up to 0.7.0 took U+FFFD in a value. So they did with
+ * characters that look like spaces, if a team had sent them through the API. Never throws.
  */
 export function escapeOddCharacters(text: string): string {
   if (text.search(ODD) < 0) return text

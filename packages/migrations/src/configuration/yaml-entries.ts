@@ -47,7 +47,7 @@ export class YamlEntries {
     return this.#targets.get(node) ?? node
   }
 
-  /** Undefined unless the node is a scalar. */
+  /** The text of a scalar; undefined for any other node. */
   textOf(node: unknown): string | undefined {
     const target = this.resolve(node)
     return isScalar(target) ? String(target.value) : undefined

@@ -1,6 +1,9 @@
 import { isFields } from '../fields.ts'
 
-/** The part `checks` had a copy of its check in each target, unless that made it too large. Now targets have the position of theirs. */
+/**
+ * Upgrades the part `checks`, whose targets have the position of their check. In format 1 each target had a copy, unless that made the part
+ * too large.
+ */
 export function upgradeChecks(body: unknown): unknown {
   if (!isFields(body) || !Array.isArray(body['targets'])) return body
   if (Array.isArray(body['checks'])) return { ...body, checks: body['checks'].map(toPlainCheck) }
@@ -9,7 +12,10 @@ export function upgradeChecks(body: unknown): unknown {
   return { ...body, targets, checks }
 }
 
-/** A level of `wants` is `[floor, ...entries]`, and an entry is `[sequence, key, value]`. The values that are objects are checks. */
+/**
+ * Upgrades the checks in a level of `wants`. A level of `wants` is `[floor, ...entries]`, and an entry is `[sequence, key, value]`. The
+ * values that are objects are checks.
+ */
 export function upgradeWants(body: unknown): unknown {
   if (!Array.isArray(body)) return body
   return body.map((entry) =>

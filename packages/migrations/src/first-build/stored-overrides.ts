@@ -7,7 +7,7 @@ export interface StoredOverrides {
   readonly problems: readonly string[]
 }
 
-/** Keeps every valid override: one damaged entry must not lose the others. */
+/** Reads stored overrides, and keeps every valid one: a damaged entry must not lose the others. */
 export function sortOut(values: unknown): StoredOverrides {
   if (!Array.isArray(values)) return { overrides: [], problems: ['expected a list of overrides'] }
   const overrides = values.filter(isStoredOverride)
@@ -15,7 +15,7 @@ export function sortOut(values: unknown): StoredOverrides {
   return { overrides, problems: damaged === 0 ? [] : [`${damaged} of ${values.length} overrides are damaged`] }
 }
 
-/** Undefined if the text is not JSON. */
+/** Parses JSON; gives undefined for any other text. */
 export function readJson(text: string): unknown {
   try {
     return JSON.parse(text)
@@ -36,7 +36,10 @@ export function isStoredOverride(value: unknown): value is Override {
   )
 }
 
-/** A second override for a target replaced the first under the same id. Today an id stands for one version, so this gives another. */
+/**
+ * Gives an override an id of its own. A second override for a target replaced the first under the same id, but today an id stands for one
+ * version.
+ */
 export function withOwnId(override: Override): Override {
   return { ...override, id: `${override.id}-${override.createdAt}` }
 }

@@ -21,12 +21,13 @@ export interface FolderChanges {
   readonly assumptions?: readonly string[]
 }
 
-/** A pure function. It throws a FolderProblem if a person must decide. */
+/** Upgrades a folder by one format. It is a pure function, and throws a FolderProblem if a person must decide. */
 export type FolderUpgrade = (folder: FolderFiles) => FolderChanges
 
 /** Why a folder cannot be opened, and what to do. */
 export class FolderProblem extends Error {}
 
+/** The text of a file in the folder; undefined if it is missing. */
 export function textIn(folder: FolderFiles, path: string): string | undefined {
   const octets = folder.read(path)
   return octets && decodeText(octets)

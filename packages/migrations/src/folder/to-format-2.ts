@@ -17,8 +17,8 @@ interface Server {
 type Digests = Readonly<Record<string, string>>
 
 /**
- * Format 1 is whatever 0.7.0 and earlier wrote. In format 2, each machine is on record, the tokens are in shared/, sync.json knows
- * the copy of gslb.yaml, and the fleet settings have today's keys. 0.7.0 reads and keeps all of that.
+ * Upgrades a folder from format 1, which is whatever 0.7.0 and earlier wrote. In format 2, each machine is on record, the tokens are in
+ * shared/, sync.json knows the copy of gslb.yaml, and the fleet settings have today's keys. 0.7.0 reads and keeps all of that.
  */
 export function toFormat2(folder: FolderFiles): FolderChanges {
   const hasClusters = folder.read('operator/clusters.yaml') !== undefined

@@ -11,7 +11,7 @@ interface StoredIncident {
   readonly isRemoved: boolean
 }
 
-/** Version 0.3.0 and earlier kept incidents in the history, with a line for each change. */
+/** An incident as a line of the history. Version 0.3.0 and earlier wrote one for each change. */
 export interface IncidentLine<Incident> {
   readonly kind: 'incident'
   readonly at: number

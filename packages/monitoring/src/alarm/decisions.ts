@@ -3,6 +3,7 @@ import { classesOf, FAMILIES } from '@windrose/guarantees'
 import { type ClientClass, type Decision, decide, type Endpoint, type Family, type Service } from '@windrose/steering'
 import { LastResult } from '@windrose/system'
 
+/** A decision, with the number of client classes that get it. */
 export interface Counted {
   readonly decision: Decision
   readonly count: number
@@ -31,7 +32,7 @@ export function listDecisions(
   return byNearest(clients, nearest).flatMap((alike) => decideAlike(service, family, alike, index, nearest))
 }
 
-/** The same for one group of `byNearest`. */
+/** Like `listDecisions`, for one group of `byNearest`. */
 export function decideAlike(
   service: Service,
   family: Family,
@@ -60,10 +61,12 @@ export function sharesOfAnswers({ variants }: Decision): ReadonlyMap<readonly En
   return shares
 }
 
+/** Groups classes of clients by their view. */
 export function byView(clients: readonly ClientClass[]): ReadonlyMap<number, readonly ClientClass[]> {
   return VIEWS.of(clients, [], () => Map.groupBy(clients, ({ view }) => view))
 }
 
+/** Groups the classes of clients that have the same rule, areas and nearest sites. */
 export function byNearest(clients: readonly ClientClass[], nearest: number): readonly (readonly ClientClass[])[] {
   const keyOf = ({ rule, areas, sites }: ClientClass): string => `${rule >= 0} ${areas} ${sites.slice(0, nearest)}`
   return NEAREST.of(clients, [nearest], () => [...Map.groupBy(clients, keyOf).values()])

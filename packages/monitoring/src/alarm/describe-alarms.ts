@@ -17,13 +17,13 @@ export interface Alarm extends Pick<GroupReading, 'family' | 'area'> {
   /** Only for A9: the pools at which most requests fail, as `service/site`. */
   readonly pools?: readonly string[]
   readonly failedShare?: number
-  /** They have failed for long enough, and no exception applies. */
+  /** Whether they have failed for long enough, and no exception applies. */
   readonly isFiring: boolean
-  /** They still fail by the latest probes. */
+  /** Whether they still fail by the latest probes. */
   readonly isFailing: boolean
 }
 
-/** The groups are those of one service. */
+/** The alarms for the failing groups of one service. */
 export function describeGroups(
   groups: readonly FailingGroup[],
   reading: ServiceReading,
@@ -48,7 +48,7 @@ export function describeGroups(
   })
 }
 
-/** The name says only what sets these clients apart from those that are `served`. */
+/** Names a group of clients. The name says only what sets them apart from those that are `served`. */
 export function nameClients(
   service: string,
   { family, area, viewer }: ClientGroup,
@@ -71,6 +71,7 @@ function describeAnswers(state: GroupReading['state'], failing: string, { arePas
   return `get addresses that fail their probes: ${failing}`
 }
 
+/** Finds the override that applies to an endpoint. */
 export type OverrideOf = ReturnType<typeof rankOverrides>
 
 function formatFailing({ failing }: ServiceReading, overrideOf?: OverrideOf): string {
@@ -78,7 +79,7 @@ function formatFailing({ failing }: ServiceReading, overrideOf?: OverrideOf): st
   return formatEndpoints(ids, overrideOf)
 }
 
-/** A forgotten override is the usual cause, so it is named. */
+/** Formats a list of endpoints. A forgotten override is the usual cause of a failure, so it is named. */
 export function formatEndpoints(ids: readonly string[], overrideOf?: OverrideOf): string {
   const names = ids.map((id, i) => {
     const override = i < NAMED ? overrideOf?.(id) : undefined
@@ -89,6 +90,7 @@ export function formatEndpoints(ids: readonly string[], overrideOf?: OverrideOf)
 
 const NAMED = 3
 
+/** One problem for each service with an alarm that fires. */
 export function listProblems(alarms: readonly Alarm[]): readonly FoundProblem[] {
   const firing = alarms.filter(({ isFiring }) => isFiring)
   return [...Map.groupBy(firing, ({ service }) => service)].map(([subject, own]) => {
@@ -103,7 +105,10 @@ export function listProblems(alarms: readonly Alarm[]): readonly FoundProblem[] 
   })
 }
 
-/** One failing address beside working ones is no outage, but the service is not "all healthy" either (A8). */
+/**
+ * One note for each service that answers with a failing address. One failing address beside working ones is no outage, but the service is
+ * not "all healthy" either (A8).
+ */
 export function listNotes(readings: Readings): readonly FoundNote[] {
   return [...readings.all].flatMap(([service, reading]) => {
     if (reading.failing.length === 0) return []

@@ -8,7 +8,7 @@ export interface FailingGroup {
   readonly service: string
   readonly group: GroupReading
   readonly timer: FailureTimer
-  /** They have had a passing address before. Otherwise nobody is paged (EA6). */
+  /** Whether they have had a passing address before. Otherwise nobody is paged (EA6). */
   readonly wasServed: boolean
 }
 
@@ -40,7 +40,7 @@ export class FailingClients {
   }
 
   /**
-   * `changed` are the services with a new reading, or without one any more. At the first step, they are all services.
+   * Advances the timers. `changed` are the services with a new reading, or without one any more. At the first step, they are all services.
    * The `excused` ones are not timed.
    */
   step(
@@ -83,7 +83,10 @@ export class FailingClients {
     return this.#firing.size > 0 && this.#firing.has(`${service} ${clientsOf(group)}`)
   }
 
-  /** Call it for each new configuration. `moves` are the services that have taken over a name, with its clients. */
+  /**
+   * Follows a new configuration. Call it for each new configuration. `moves` are the services that have taken over a name, with its
+   * clients.
+   */
   adopt(names: ReadonlySet<string>, moves: readonly { readonly from: string; readonly to: string }[]): void {
     for (const served of this.#served.values()) {
       for (const { from, to } of moves) if (served.has(from)) this.#add(served, to)
@@ -128,12 +131,15 @@ function listGroups(
   return groups
 }
 
-/** Equal for a group and its pinned parts. */
+/** A key for a group of clients. It is equal for a group and its pinned parts. */
 export function clientsOf({ family, viewer = '', area = '' }: ClientGroup): string {
   return `${family} ${viewer} ${area}`
 }
 
-/** Rounding spares the disk the short failures. A recalled timer is one step short, so it never fires on results from before the start. */
+/**
+ * The time of a timer as it is saved. Rounding spares the disk the short failures. A recalled timer is one step short, so it never fires on
+ * results from before the start.
+ */
 function savedMs(timer: FailureTimer | undefined): number {
   if (timer?.state === 'recalled') return timer.failedMs
   return Math.max(0, Math.floor((timer?.failedMs ?? 0) / STEP_MS) - 1) * STEP_MS

@@ -14,11 +14,12 @@ export interface FailureTimer {
   readonly isFiring: boolean
 }
 
+/** The timer of a failure that the previous process has saved. */
 export function recallTimer(failedMs: number): FailureTimer {
   return { ...NEW, state: 'recalled', failedMs }
 }
 
-/** `elapsedMs` have passed since `before`. Undefined if there is nothing to remember. */
+/** Advances a timer. `elapsedMs` have passed since `before`. Undefined if there is nothing to remember. */
 export function stepTimer(
   before: FailureTimer | undefined,
   reading: Pick<GroupReading, 'state' | 'failure'>,

@@ -22,10 +22,11 @@ export interface Report {
 /** The vantage of the report that has the pushes, and no probes. */
 export const PUSHES = ''
 
+/** How an address fails its probes. */
 export interface Failure {
   /** The check that finds this failure first. An alias without addresses has none. */
   readonly check: Check | undefined
-  /** Some vantage has reached the address before. */
+  /** Whether some vantage has reached the address before. */
   readonly wasReached: boolean
 }
 

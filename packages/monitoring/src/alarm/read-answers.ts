@@ -26,19 +26,21 @@ export interface GroupReading {
   readonly failure?: Failure | undefined
 }
 
+/** The clients of a service that have one family, fence and view. */
 export type ClientGroup = Pick<GroupReading, 'family' | 'area' | 'viewer'>
 
 const STATES = ['failing', 'unknown', 'passing', 'removed', 'withheld'] as const
 
+/** Whether the answers of one service pass their probes, for each group of clients. */
 export interface ServiceReading {
   readonly groups: readonly GroupReading[]
   /** The share of the answers that fail, as the mean over all classes of clients and families. */
   readonly failingShare: number
   /** The failing addresses that are in any answer. */
   readonly failing: readonly Endpoint[]
-  /** All of them are passive. */
+  /** Whether all of them are passive. */
   readonly arePassive?: true
-  /** It holds until the answers change, or the state of one of their targets. */
+  /** Whether the reading holds until the answers change, or the state of one of their targets. */
   readonly isStable: boolean
 }
 
@@ -87,7 +89,7 @@ export function readAnswers(service: Service, index: EndpointIndex, results: Pro
 
 type ResultOf = (endpoint: Endpoint) => ReturnType<ProbeResults['of']>
 
-/** Most services need no decision: whatever they choose passes, and they never refuse to answer. */
+/** Whether a service needs no decision. Most services need no decision: whatever they choose passes, and they never refuse to answer. */
 function cannotFail({ service, isNested, pools }: Dependants, family: Family, results: ProbeResults): boolean {
   if (isNested || service.onAllDown !== 'serve_all' || pools.every((pool) => pool[family].length === 0)) return false
   return pools.every((pool) => pool[family].every(({ index }) => results.isSound(index)))
@@ -129,7 +131,7 @@ function chooseFailure(failures: readonly Failure[]): Failure {
 /** Shares that add up to one half may exceed it by a rounding error. */
 const MOST = 0.5 + 1e-9
 
-/** A partial drain always moves the same clients. */
+/** Splits a decision by the cohorts of a partial drain. A partial drain always moves the same clients. */
 function splitCohorts(whole: Counted): readonly Counted[] {
   const { cohorts } = whole.decision
   return (

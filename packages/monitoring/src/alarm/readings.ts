@@ -41,7 +41,10 @@ export class Readings {
     return changed
   }
 
-  /** A few services are read before it returns. With many, it lets other work run, and then rests for some seconds. */
+  /**
+   * Reads the services that are due. A few services are read before it returns. With many, it lets other work run, and then rests for some
+   * seconds.
+   */
   async refresh(): Promise<void> {
     const fleet = this.#fleet
     const now = fleet.clock.now()

@@ -5,6 +5,7 @@ import { PUSHES, type Report } from './probe-results.ts'
 /** All that the alarm takes from a fleet: the answers in force, and the reports as they have arrived. */
 export type Watched = Pick<Fleet, 'endpointIndex' | 'voters' | 'details' | 'pushes' | 'clock'>
 
+/** The latest results of each voting process, and the pushes. */
 export function listReports(fleet: Watched): readonly Report[] {
   const probed = fleet.voters().map(({ key, vantage, reported: states, counted }): Report => {
     // Details are large, and a healthy fleet never needs them.

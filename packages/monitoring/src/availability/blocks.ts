@@ -7,7 +7,7 @@ import { addTally, countedMsOf, DAY_MS, newTally, type Row, type Tally } from '.
  * times: two of their blocks lie apart, or one contains the other. A day without a gap has at most 14 blocks, and ends as one.
  */
 
-/** Its times are milliseconds since the start of the day, and multiples of SLOT_MS. */
+/** The counts of a stretch of one day. Its times are milliseconds since the start of the day, and multiples of SLOT_MS. */
 export interface Block {
   readonly from: number
   readonly to: number
@@ -19,8 +19,9 @@ export interface BlockRow extends Omit<Row, 'tally'> {
   readonly blocks: Block[]
 }
 
+/** The length of the shortest block. */
 export const SLOT_MS = 10_000
-/** A gap leaves small blocks around it. Beyond this number, the smallest ones merge with their gaps. */
+/** The most blocks in a row. A gap leaves small blocks around it. Beyond this number, the smallest ones merge with their gaps. */
 export const BLOCKS_MAX = 32
 
 /** The start of the slot of a time. */
@@ -35,6 +36,7 @@ export function coveredMsOf({ from, to, tally }: Block): number {
   return countedMs > DAY_MS - SLOT_MS ? to - from : Math.min(countedMs, to - from)
 }
 
+/** Whether a block has data for all of its time. */
 export function isWhole(block: Block): boolean {
   return coveredMsOf(block) === block.to - block.from
 }

@@ -6,7 +6,7 @@ import type { BlockRow } from './blocks.ts'
 import { formatRow, readBlockRow, readRow, serviceOfLine } from './row-lines.ts'
 import type { Row } from './tally.ts'
 
-/** Thirteen months have at most 397 days. */
+/** The number of days that are kept. Thirteen months have at most 397. */
 export const DAYS_KEPT = 400
 const UNPACKED_OCTETS_MAX = 256 * 1024 * 1024
 const FOREIGN_OCTETS_MAX = 64 * 1024 * 1024
@@ -49,7 +49,7 @@ export class DayFiles {
     return this.#unpack(packed, FOREIGN_OCTETS_MAX, isAny, (line) => readBlockRow(line, day))
   }
 
-  /** Undefined if the day has no file. */
+  /** The compressed file of a day; undefined if it has none. */
   readPacked(day: number): Promise<Uint8Array | undefined> {
     return this.#host.disk.read(this.fileOf(day)).catch(allowMissing)
   }
@@ -121,7 +121,9 @@ function isAny(): boolean {
   return true
 }
 
-/** For work that is tried again later. A disk that fails is a problem of its own. */
+/**
+ * Ignores an error of the disk, and throws any other. It is for work that is tried again later. A disk that fails is a problem of its own.
+ */
 export function allowDiskError(error: NodeJS.ErrnoException): undefined {
   if (error.code === undefined) throw error
 }

@@ -7,7 +7,7 @@ import type { DayFiles } from './day-files.ts'
 import { SETTLED_MS, thinLosses } from './losses.ts'
 import { countedMsOf, DAY_MS, type Row, startOfDay, type Tally } from './tally.ts'
 
-/** The rows of a day, by `keyOf`. */
+/** The rows of a day, by `rowKey`. */
 type Rows = Map<string, BlockRow>
 
 /** A day that is still counted, or not written yet. */
@@ -26,7 +26,7 @@ type Combine = (own: readonly BlockRow[], other: readonly BlockRow[]) => readonl
 /** What a reader has not got. */
 export interface Gaps {
   readonly notes: readonly string[]
-  /** The disk has failed, so a later read may find more. */
+  /** Whether the disk has failed, so a later read may find more. */
   readonly isTemporary: boolean
 }
 

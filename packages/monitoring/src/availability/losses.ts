@@ -21,11 +21,13 @@ export interface IncidentSpan {
   readonly to: number
   /** When it began by this server's record. `from` is earlier. */
   readonly beganAt: number
-  /** The failures may have begun long before that, as those of an unreliable pool do. */
+  /** Whether the failures may have begun long before that, as those of an unreliable pool do. */
   readonly mayBeLate: boolean
 }
 
-/** An incident opens some time after its first failure. Until then its minutes must not be joined with the noise before them. */
+/**
+ * The time that an incident may take to open after its first failure. Until then its minutes must not be joined with the noise before them.
+ */
 const UNDECIDED_MS = 180_000
 /** Failures with shorter pauses are one period, as in a crash loop. */
 const PAUSE_MS = 300_000
@@ -84,7 +86,7 @@ export function settleLosses(losses: readonly Loss[], spans: readonly IncidentSp
     )
 }
 
-/** The same for losses that no longer change. */
+/** Joins and drops losses that no longer change, as `settleLosses` does. */
 export function thinLosses(losses: readonly Loss[]): Loss[] {
   return settleLosses(losses, [], Infinity)
 }

@@ -25,6 +25,7 @@ type StoredLoss = [
 ]
 type LastResort = [lastResortMs?: number]
 
+/** Formats a row as a line of a day's file. */
 export function formatRow({ service, team, blocks }: BlockRow, day: number): string {
   const sum = sumBlocks(blocks)
   if (blocks.length > 1) sum.losses = thinLosses(sum.losses)

@@ -1,12 +1,13 @@
 import type { AvailabilityFiguresBody } from '@windrose/api'
 import type { Loss } from './losses.ts'
 
-/** `lostMs` is the failed share times its duration. Neither includes announced outages. */
+/** The time with data, and the part of it that was lost: the failed share times its duration. Neither includes announced outages. */
 export interface Measured {
   measuredMs: number
   lostMs: number
 }
 
+/** The measured time of a service, with announced outages and the last resort apart. */
 export interface Totals extends Measured {
   announcedMs: number
   announcedLostMs: number
@@ -28,7 +29,9 @@ export interface Row {
   readonly tally: Tally
 }
 
+/** A minute in milliseconds. */
 export const MINUTE_MS = 60_000
+/** A day in milliseconds. */
 export const DAY_MS = 86_400_000
 
 /** The start of the day (UTC) of a time, in epoch milliseconds. It stands for that day. */
@@ -36,10 +39,12 @@ export function startOfDay(timeMs: number): number {
   return Math.floor(timeMs / DAY_MS) * DAY_MS
 }
 
+/** Totals of zero. */
 export function newTotals(): Totals {
   return { measuredMs: 0, lostMs: 0, announcedMs: 0, announcedLostMs: 0, lastResortMs: 0 }
 }
 
+/** A tally without any counts. */
 export function newTally(): Tally {
   return { measuredMs: 0, lostMs: 0, announcedMs: 0, announcedLostMs: 0, lastResortMs: 0, sites: new Map(), losses: [] }
 }
@@ -49,7 +54,7 @@ export function countedMsOf({ measuredMs, announcedMs, lastResortMs }: Totals): 
   return measuredMs + announcedMs + lastResortMs
 }
 
-/** Changes `sum`, and returns it. */
+/** Adds totals to `sum`, and returns that. */
 export function addTotals(sum: Totals, more: Totals): Totals {
   sum.measuredMs += more.measuredMs
   sum.lostMs += more.lostMs
@@ -59,6 +64,7 @@ export function addTotals(sum: Totals, more: Totals): Totals {
   return sum
 }
 
+/** Adds a tally to `sum`. */
 export function addTally(sum: Tally, more: Tally): void {
   addTotals(sum, more)
   more.sites.forEach(({ measuredMs, lostMs }, site) => {
@@ -67,6 +73,7 @@ export function addTally(sum: Tally, more: Tally): void {
   for (const loss of more.losses) sum.losses.push(loss)
 }
 
+/** Adds measured and lost time to one site of a tally. */
 export function addToSite({ sites }: Tally, site: string, measuredMs: number, lostMs: number): void {
   const sum = sites.get(site)
   if (sum === undefined) {
@@ -77,17 +84,19 @@ export function addToSite({ sites }: Tally, site: string, measuredMs: number, lo
   sum.lostMs += lostMs
 }
 
-/** A loss is never rounded to nothing, because that would read as 100 %. */
+/** Rounds to milliseconds. A loss is never rounded to nothing, because that would read as 100 %. */
 export function wholeMs(ms: number): number {
   return ms > 0 ? Math.max(1, Math.round(ms)) : 0
 }
 
+/** Converts milliseconds to seconds, rounded as by `wholeMs`. */
 export function toSeconds(ms: number): number {
   return wholeMs(ms) / 1000
 }
 
 type MeasuredBody = Pick<AvailabilityFiguresBody, 'availability' | 'measuredSeconds' | 'lostSeconds'>
 
+/** Measured time as the API shows it. */
 export function printMeasured({ measuredMs, lostMs }: Measured): MeasuredBody {
   return {
     availability: measuredMs === 0 ? null : Math.max(0, 1 - wholeMs(lostMs) / wholeMs(measuredMs)),

@@ -14,13 +14,13 @@ export function startCertificates({ fleet, host, lifecycle }: Server): void {
   host.clock.every(SCAN_MS, report)
 }
 
-/** A scan reads every target, and the warning comes days ahead. */
+/** The time between two scans. A scan reads every target, and the warning comes days ahead. */
 const SCAN_MS = 30_000
 
 /** By the id of the target. */
 type Warnings = ReadonlyMap<string, { readonly position: number; readonly reason: string }>
 
-/** A target that is down keeps its warning: its certificate may have expired. */
+/** Reads the warnings about certificates. A target that is down keeps its warning: its certificate may have expired. */
 function readWarnings(fleet: Fleet, before: Warnings): Warnings {
   const { targets } = fleet.endpointIndex
   const voters = fleet.voters().map(({ key, states, passive }) => ({ states, passive, detailAt: fleet.details(key) }))

@@ -16,7 +16,10 @@ const OUTLINES = z.object({
 /** What a server publishes of its tokens. An id covers a token's hash and its rights, and gives away neither. */
 type Outlines = z.infer<typeof OUTLINES>
 
-/** A token that only some servers accept fails on the day when they are lost. Each other server is a note `tokens_differ`. */
+/**
+ * Notes each other server whose tokens differ, as `tokens_differ`. A token that only some servers accept fails on the day when they are
+ * lost.
+ */
 export function watchTokens(server: Server): void {
   const { host, served, fleet, tokens } = server
   const part = fleet.parts.share('tokens', { read: (body) => OUTLINES.safeParse(body).data })

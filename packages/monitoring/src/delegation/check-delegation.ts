@@ -22,6 +22,7 @@ export interface DelegationOptions {
   readonly sift?: (states: readonly NameServerState[]) => readonly NameServerState[]
 }
 
+/** The result of comparing a zone's delegation with the configuration. */
 export interface DelegationReport {
   readonly findings: readonly DelegationFinding[]
   /** All that were asked, as `HOST ADDRESS`. */
@@ -140,6 +141,7 @@ function askInTurn<Server>(
 
 const HEAD_START_MS = 1000
 
+/** Makes the resolvers that find the parent of a zone. */
 export function resolversOf({ host, resolvers }: DelegationOptions): Resolvers {
   return new Resolvers(host.dns, resolvers, { timeoutMs: RESOLVER_MS })
 }
@@ -168,8 +170,8 @@ function compareNames({ hosts }: Delegation, own: readonly Rr[], apex: Name): re
 }
 
 /**
- * Resolvers find a host within the zone only through the parent's glue (RFC 9471); any other host needs address records of its
- * own.
+ * Checks that resolvers can find the addresses of a name server. Resolvers find a host within the zone only through the parent's glue (RFC
+ * 9471); any other host needs address records of its own.
  */
 function checkAddresses(
   zone: DelegatedZone,

@@ -19,7 +19,7 @@ export interface DelegatedZone {
   readonly zones: ZoneSet
   /** Undefined if the zone is not signed. */
   readonly signer: ZoneSigner | undefined
-  /** Each server numbers the zone by its own clock: it has secondaries, and the servers have no store. */
+  /** Whether each server numbers the zone by its own clock: it has secondaries, and the servers have no store. */
   readonly hasOwnSerials?: boolean
   /** A question whose answers are compared between the zone's servers. */
   readonly sample?: SampleQuestion

@@ -104,9 +104,9 @@ export function startDelegation(server: Server): void {
   applyConfiguration()
 }
 
-/** By then, all servers of a fleet that starts or changes together answer alike. */
+/** The wait before the first check. By then, all servers of a fleet that starts or changes together answer alike. */
 const FIRST_MS = 60_000
-/** No other server is asked, so nothing has to settle. */
+/** The wait before the first check of DS records alone. No other server is asked, so nothing has to settle. */
 const DS_FIRST_MS = 2000
 
 function zonesOf({ served }: Server): readonly (readonly [name: string, zone: DelegatedZone])[] {

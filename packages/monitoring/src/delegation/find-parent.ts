@@ -2,12 +2,13 @@ import { formatName, isWithin, type Name, nameInRdata, parentName, type Rr, Rtyp
 import { lookUpAddresses, type Resolvers } from '@windrose/dns-client'
 import { formatAddress } from '@windrose/ip'
 
-/** IPv4 first. Rejects with a ResolverFailure. */
+/** The addresses of a host, IPv4 first. Rejects with a ResolverFailure. */
 export async function resolveHost(host: Name, resolvers: Resolvers): Promise<readonly string[]> {
   const found = await Promise.all([Rtype.A, Rtype.AAAA].map((qtype) => lookUpAddresses(resolvers, host, qtype)))
   return found.flatMap(({ addresses }) => addresses.map((address) => formatAddress(address)))
 }
 
+/** The addresses in the A and AAAA records among some. */
 export function addressesIn(records: readonly Rr[]): readonly string[] {
   return records.flatMap(({ rtype, rdata }) =>
     rtype === Rtype.A || rtype === Rtype.AAAA ? [formatAddress(rdata)] : [],

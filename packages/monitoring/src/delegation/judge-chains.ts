@@ -44,7 +44,10 @@ export async function judgeChains(
 const WAIT_MS = 8000
 const AT_ONCE = 32
 
-/** Resolvers have cached the present DS records, so these must go on matching, also where the change replaces them. */
+/**
+ * Whether a change breaks the chain of trust. Resolvers have cached the present DS records, so these must go on matching, also where the
+ * change replaces them.
+ */
 function isBroken({ before, after }: ChainRisk, apex: Name, ds: readonly Uint8Array[]): boolean {
   const now = trustedUntil(ds, apex, before.keys)
   if (trustedUntil(ds, apex, after.keys) < now) return true

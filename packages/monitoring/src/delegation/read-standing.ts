@@ -17,6 +17,7 @@ import type { Delegation } from './read-delegation.ts'
  *   gone        they lead nowhere
  */
 export type Standing = (typeof STANDINGS)[number]
+/** The values of `DelegationState`. */
 export const STANDINGS = ['sound', 'broken', 'elsewhere', 'gone'] as const
 
 /**
@@ -107,5 +108,5 @@ function hasKeyOf(ds: Delegation['ds'], apex: Name, { dnskeys = [] }: NameServer
   return dnskeys.some((key) => ds.some((one) => isOfKey(one, apex, Buffer.from(key, 'hex'))))
 }
 
-/** Of the hosts of a delegation, and of the addresses of each. */
+/** The most hosts of a delegation that are asked, and the most addresses of each. */
 const ASKED_MAX = 8

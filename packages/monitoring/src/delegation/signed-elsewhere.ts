@@ -45,5 +45,5 @@ function isSignedWithNamedKey({ rcode, aa, answers }: Message, apex: Name, ds: D
 }
 
 const ANSWER_MS = 3000
-/** Of the zone's name servers, and of the addresses of each. */
+/** The most name servers of the zone that are asked, and the most addresses of each. */
 const ASKED_MAX = 16

@@ -4,7 +4,7 @@ import { type FoundProblem, fieldsOf } from '@windrose/fleet'
 import type { StateFile } from '@windrose/system'
 import { STANDINGS, type Standing } from './read-standing.ts'
 
-/** The last known standing of each zone that was once delegated to its name servers. It outlives restarts, and never expires. */
+/** The last known state of each zone that was once delegated to its name servers. It outlives restarts, and never expires. */
 export class Standings {
   readonly #server: ServerBase
   readonly #file: StateFile

@@ -3,7 +3,7 @@ import type { Override } from '@windrose/overrides'
 import { within } from '@windrose/system'
 import { provePresent, withPresentLoad } from './prove-present.ts'
 
-/** The response to a drain must come before its client gives up. */
+/** The longest wait for a proof. The response to a drain must come before its client gives up. */
 const WAIT_MS = 5000
 
 /** Warns of each guarantee that does not hold with this override, whether it is already in force or not. Never rejects. */

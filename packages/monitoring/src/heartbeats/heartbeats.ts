@@ -75,7 +75,7 @@ function watchAnswering({ answering, readiness }: Server): () => string | undefi
   }
 }
 
-/** A failed probe is a result too. The results of a prober that hangs are dropped. */
+/** Says why this server does not probe, if it does not. A failed probe is a result too. The results of a prober that hangs are dropped. */
 function findProbingFault({ fleet }: Server): string | undefined {
   if (lacksContact(fleet.contact)) return 'the server is cut off'
   const { targets, pushing } = fleet.endpointIndex
@@ -87,7 +87,10 @@ function findProbingFault({ fleet }: Server): string | undefined {
   return hasResult || targets.length === pushing.length ? undefined : 'no check runs'
 }
 
-/** A receiver that gets tickets is told if another one is broken. That of a team counts only without general ones. */
+/**
+ * Says why this server cannot page, if it cannot. A receiver that gets tickets is told if another one is broken. That of a team counts only
+ * without general ones.
+ */
 async function findPagingFault({ fleet, served, host }: Server, notifier: Paging): Promise<string | undefined> {
   if (fleet.clock.now() - notifier.polledAt > POLL_MS) return 'the notifier does not run'
   const { notify } = served.current.compiled.configuration

@@ -34,7 +34,7 @@ export function appendDestinations(known: readonly Destinations[], next: Destina
   return [...known.slice(0, -1), { ...last, ...(next.to !== undefined && { to: next.to }) }]
 }
 
-/** In milliseconds. A period that lasts is longer than all others. */
+/** The length of a period in milliseconds. One that lasts is longer than all others. */
 export function lengthOf({ from, to = Number.MAX_SAFE_INTEGER }: Destinations): number {
   return to - from
 }

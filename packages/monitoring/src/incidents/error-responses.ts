@@ -71,6 +71,6 @@ function hasErrorResponse(fleet: Fleet, pools: readonly Pool[]): boolean {
   return dead.some(({ index }) => report(endpoints[index]!).respondsWithError)
 }
 
-/** Each status reads these, and a lost site may have tens of thousands of endpoints. */
+/** The most pools that are read. Each status reads these, and a lost site may have tens of thousands of endpoints. */
 const POOLS_READ = 200
 const ENDPOINTS_READ = 5

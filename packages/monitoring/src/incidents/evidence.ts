@@ -8,7 +8,7 @@ import { endpointsAt } from './inputs/avoided-pools.ts'
 export interface Evidence {
   /** The places that see the failure, if they are half of the known places or fewer; otherwise empty. */
   readonly seenFrom: readonly string[]
-  /** Another place sees the same endpoint up. */
+  /** Whether another place sees the same endpoint up. */
   readonly isDisputed: boolean
 }
 

@@ -10,7 +10,7 @@ import { type Period, wasCached } from './periods.ts'
 /** In epoch milliseconds. The end is infinite while nobody knows it. */
 type Span = readonly [from: number, to: number]
 
-/** A status has an incident every second, and a pool may flap for weeks. */
+/** The most spans in the course of an incident. A status has an incident every second, and a pool may flap for weeks. */
 const SPANS_MAX = 50
 
 /** An incident with its course over all its services. Now, the Timeline and the headlines take their times from that. */

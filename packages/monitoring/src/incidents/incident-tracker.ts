@@ -84,7 +84,10 @@ export class IncidentTracker {
   }
 }
 
-/** Older incidents are left to the archive when they have been over for an hour: receivers must still be notified of the end. */
+/**
+ * The number of incidents that are tracked. Older ones are left to the archive when they have been over for an hour: receivers must still
+ * be notified of the end.
+ */
 export const TRACKED = 100
 const ENDED_MS = 3_600_000
 const THREAD_SHARE = 0.05

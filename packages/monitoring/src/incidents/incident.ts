@@ -23,14 +23,15 @@ export interface Incident extends Cause {
   readonly full: readonly FullSite[]
   /** Undefined while the incident lasts. */
   readonly upAt: number | undefined
-  /** It ended because its services no longer have the site in the configuration. */
+  /** Whether it ended because its services no longer have the site in the configuration. */
   readonly isRemoved: boolean
-  /** This server was stopped, paused or cut off for a part of it, until this time. */
+  /** Whether this server was stopped, paused or cut off for a part of it, until this time. */
   readonly resumedAt?: number
   /** Since when this server had run and seen without a break, when it opened the incident. A stored record may lack it. */
   readonly watchingSince?: number
 }
 
+/** A service that an incident has hurt, with its periods of failure. */
 export interface HurtService extends Periods {
   readonly service: string
   /** When it failed, if that was after the start of the incident: the `worseAt` of that time. */
@@ -51,11 +52,13 @@ export interface HurtService extends Periods {
   readonly destinations?: readonly Destinations[]
 }
 
+/** Why an incident has ended for a service that nobody has seen recover. */
 export type EndWithoutRecovery = NonNullable<IncidentBody['services'][number]['endedAs']>
 
 /** What shares of clients are weighted by. */
 export type ClientWeight = 'queries' | 'population' | 'networks'
 
+/** The share of a service's clients that has gone to one site. */
 export interface MovedClients {
   /** Null for clients that get no address. */
   readonly to: string | null
@@ -63,6 +66,7 @@ export interface MovedClients {
   readonly share: number
 }
 
+/** A server, and when its answers changed in an incident. */
 export interface ChangedServer {
   /** `vantage/name` */
   readonly server: string
@@ -70,13 +74,14 @@ export interface ChangedServer {
   readonly answersChangedAt: number | undefined
 }
 
+/** A site that was too full during an incident. */
 export interface FullSite {
   readonly site: string
   readonly since: number
   readonly until: number | undefined
 }
 
-/** An incident as notices and the log show it. The control API adds its course: see `printWithCourse`. */
+/** An incident as notices and the log show it. The control API adds its course: see `toIncidentBodyWithCourse`. */
 export function printIncident(whole: Incident): IncidentBody {
   const { worseAt: _worse, resumedAt: _resumed, watchingSince: _since, awaitsReason: _awaits, ...incident } = whole
   return {
@@ -128,7 +133,10 @@ function printService(hurt: HurtService): IncidentBody['services'][number] {
   }
 }
 
-/** `fra-20260309T120000Z`: the site or topic, and the time of the beginning in epoch milliseconds. */
+/**
+ * The id of an incident, such as `fra-20260309T120000Z`. It has the site or topic, and the time `at` of the beginning, which is in epoch
+ * milliseconds.
+ */
 export function incidentId(name: string, at: number): string {
   return `${name}-${new Date(at).toISOString().replace(/[-:]|\.\d+/g, '')}`
 }

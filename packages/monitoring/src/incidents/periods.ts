@@ -8,6 +8,7 @@ export interface Bounds {
   readonly latest: number | null
 }
 
+/** The time for which something has failed in an incident. */
 export interface Period {
   /** The time of the verdict. */
   readonly seenAt: number
@@ -21,39 +22,40 @@ export interface Period {
 /** Why something has failed. */
 export interface Cause {
   readonly reason: string
-  /** The reason only names another place, whose own reason has not arrived yet. A stored record may lack it. */
+  /** Whether the reason only names another place, whose own reason has not arrived yet. A stored record may lack it. */
   readonly awaitsReason?: boolean | undefined
 }
 
 /** One failure of a pool. */
 export interface Outage extends Period, Cause {
-  /** The pool has always had endpoints up, but too few. */
+  /** Whether the pool has always had endpoints up, but too few. */
   readonly isPartial: boolean
-  /** It has no endpoint up now. */
+  /** Whether it has no endpoint up now. */
   readonly isDown: boolean
-  /** It has enough endpoints up now, but is avoided as unreliable. */
+  /** Whether it has enough endpoints up now, but is avoided as unreliable. */
   readonly isUnreliable?: boolean
   /** The lowest `reach` of the pool so far, and when it fell to that. `leftAt` is absent while all its usual clients get the site. */
   readonly reach: number
   readonly leftAt?: number
-  /** No client would get the pool even if it were up, as with a standby. */
+  /** Whether no client would get the pool even if it were up, as with a standby. */
   readonly isIdle?: boolean
   /** That of the pool when it left the answers. */
   readonly ttlMs: number
 }
 
-/** Some clients have no healthy address at any site. */
+/** The clients that have no healthy address at any site. */
 export interface UnservedClients {
   /** As in the problem: `web over IPv6 in country:DE`. */
   readonly clients: string
   /** One key for each fence and family. They stay the same when `clients` grows or shrinks. */
   readonly groups: readonly string[]
-  /** They lost their last address at this site, and not by an override. Only then does this incident page for them. */
+  /** Whether they lost their last address at this site, and not by an override. Only then does this incident page for them. */
   readonly isCause: boolean
   /** Present if another site has ended their period: when the last answer with this site expires. */
   readonly cachedUntil?: number
 }
 
+/** The periods in which one service has failed in an incident. */
 export interface Periods {
   /** Oldest first. A stored record may have neither list: its periods are then unknown. */
   readonly outages?: readonly Outage[]
@@ -65,7 +67,7 @@ export interface Periods {
 export interface PoolHarm {
   /** By the present results. Undefined if the pool works, and is avoided only because it flaps. */
   readonly failure: 'partial' | 'down' | undefined
-  /** Its `failure` is only that it is avoided as unreliable. */
+  /** Whether its `failure` is only that it is avoided as unreliable. */
   readonly isUnreliable?: boolean
   readonly began: Bounds
   readonly cause: Cause
@@ -73,20 +75,21 @@ export interface PoolHarm {
   readonly reach: number
   /** The same if its endpoints were up. It is less than 1 if some clients prefer another site, or may not use this one. */
   readonly usualReach: number
-  /** Some of its endpoints are down or unreliable. Otherwise they were removed, and `usualReach` cannot tell who got them. */
+  /** Whether some of its endpoints are down or unreliable. Otherwise they were removed, and `usualReach` cannot tell who got them. */
   readonly hasDead: boolean
   readonly unserved: readonly (UnservedClients & { readonly began: Bounds })[]
-  /** An operator keeps all clients off the pool, or has announced the outage: that starts no incident or outage, and ends none. */
+  /** Whether an operator keeps all clients off the pool, or has announced the outage. That starts no incident or outage, and ends none. */
   readonly isKeptOut: boolean
   /** For how long caches may still have the site, in milliseconds. It is 0 only if none had it when it failed. */
   readonly ttlMs: number
 }
 
+/** What `followPeriods` knows of one service at one moment. */
 export interface PeriodInputs {
   readonly at: number
   /** Undefined if the pool is not avoided. */
   readonly pool: PoolHarm | undefined
-  /** No endpoint of the pool is seen up, or down. */
+  /** Whether no endpoint of the pool is seen up, or down. */
   readonly isUnknown: boolean
   readonly recoveryOf: (part: 'pool' | 'service') => Bounds
 }
@@ -121,6 +124,7 @@ export function wasCached({ isIdle, ttlMs }: Outage): boolean {
   return !isIdle && ttlMs > 0
 }
 
+/** Whether a period has not ended yet. */
 export function isOngoing({ ended }: Period): boolean {
   return ended === undefined
 }
@@ -185,7 +189,7 @@ function end<One extends Period>(period: One, { earliest, latest }: Bounds): One
   return { ...period, ended: { earliest: Math.max(from, earliest ?? from), latest: Math.max(from, latest!) } }
 }
 
-/** A pool may flap for weeks in one incident. */
+/** Drops the shortest ended periods beyond `PERIODS_MAX`. A pool may flap for weeks in one incident. */
 function dropShortest<One extends Period>(periods: readonly One[]): readonly One[] {
   if (periods.length <= PERIODS_MAX) return periods
   const lengthOf = ({ seenAt, ended }: Period): number => ended!.latest! - seenAt
@@ -194,4 +198,5 @@ function dropShortest<One extends Period>(periods: readonly One[]): readonly One
   return periods.filter((one) => !dropped.has(one))
 }
 
+/** The most periods of one kind that a service keeps in an incident. */
 export const PERIODS_MAX = 20

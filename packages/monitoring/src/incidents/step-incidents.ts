@@ -23,9 +23,9 @@ export interface IncidentInputs {
   readonly servers: readonly ChangedServer[]
   /** The state of a pool of an open incident that is no longer avoided. `unknown`: too few of its endpoints have a verdict. */
   readonly stateOf: (service: string, site: string) => 'up' | 'unknown' | EndWithoutRecovery
-  /** This server is cut off and hears nobody: its verdicts are no evidence about the sites. */
+  /** Whether this server is cut off and hears nobody: its verdicts are no evidence about the sites. */
   readonly lacksContact: boolean
-  /** It has lacked contact, or was paused, since the last step. */
+  /** Whether it has lacked contact, or was paused, since the last step. */
   readonly hasMissed: boolean
   /** Since when it has run and seen without a break. */
   readonly watchingSince: number
@@ -41,6 +41,7 @@ export interface IncidentInputs {
 
 type Moves = readonly ({ readonly from: string | null } & MovedClients)[]
 
+/** Where the clients of one service have gone, as computed at one time. */
 export interface ServiceMoves {
   /** The time of the answers that they were computed from. */
   readonly at: number
@@ -49,8 +50,9 @@ export interface ServiceMoves {
   readonly weighted: { readonly by: ClientWeight; readonly units: number; readonly moves: Moves }
 }
 
+/** A pool that clients avoid, with what it suffers. */
 export interface AvoidedPool extends PoolHarm, PoolId {
-  /** Some of its endpoints are up, but too few for `panic` or `min_healthy`, or none of one family. */
+  /** Whether some of its endpoints are up, but too few for `panic` or `min_healthy`, or none of one family. */
   readonly isPartial: boolean
   readonly firstFailureAt: number
 }

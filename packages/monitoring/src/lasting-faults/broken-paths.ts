@@ -23,7 +23,9 @@ export class BrokenPaths {
     this.#broken = new Map(SAVED.parse(saved).map((path) => [nameOf(path), path]))
   }
 
-  /** An agent without a disk forgets at its restart that it has reached an address, so the servers must remember. */
+  /**
+   * The broken paths to save. An agent without a disk forgets at its restart that it has reached an address, so the servers must remember.
+   */
   get saved(): readonly Path[] {
     return this.#broken
       .values()

@@ -1,6 +1,7 @@
 import type { EndpointIndex } from '@windrose/fleet'
 import { type PoolId, parseEndpointId } from '@windrose/text'
 
+/** A fault at one endpoint that moves no client. */
 export interface EndpointFault extends PoolId {
   /** `web/fra/192.0.2.1`, or `web/fra/192.0.2.1 from sin`. It is the same on all servers. */
   readonly name: string
@@ -8,11 +9,11 @@ export interface EndpointFault extends PoolId {
   readonly text: string
   /** Its service, and the services in which that one is nested. */
   readonly servedBy: readonly string[]
-  /** It does no harm at the moment, or cannot be seen. But nothing has repaired it, so its ticket stays open. */
+  /** Whether it does no harm at the moment, or cannot be seen. Nothing has repaired it, so its ticket stays open. */
   readonly isDormant: boolean
 }
 
-/** With a `vantage`, only the path from there is broken. */
+/** The fault of the endpoint in a row. With a `vantage`, only the path from there is broken. */
 export function faultAt(
   { configuration }: EndpointIndex,
   row: number,

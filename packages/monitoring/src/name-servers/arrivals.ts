@@ -69,5 +69,5 @@ export class Arrivals {
 
 const QUERIES = 50
 const PAUSES = 50
-/** The page comes before the tickets about the other name servers are due. */
+/** The shortest pause that counts. The page comes before the tickets about the other name servers are due. */
 const PAUSE_MIN_MS = 60_000

@@ -56,7 +56,7 @@ export class LostServers {
     return this.#reachedBy[address]?.includes(vantage) === true
   }
 
-  /** `id` is `vantage/name`. */
+  /** Whether a server is known to answer no queries. `id` is `vantage/name`. */
   has(id: string): boolean {
     const { fleet, self } = this.#server
     const { members } = fleet.roster
@@ -114,7 +114,10 @@ export class LostServers {
   }
 }
 
-/** The addresses of a server do not help behind NAT, and the stores forget them after a day. Then its name does. */
+/**
+ * The name servers of the NS records that are a server of the fleet. Its addresses do not help behind NAT, and the stores forget them after
+ * a day. Then its name does.
+ */
 export function hostsOf(
   name: string,
   listening: readonly string[] | undefined,

@@ -18,14 +18,17 @@ interface Watched {
   trend?: { readonly isReachable: boolean | undefined; readonly since: number }
 }
 
-/** A restart of a name server or of a vantage is over by then, so it neither begins nor ends a problem. */
+/**
+ * For how long results must agree before they count. A restart of a name server or of a vantage is over by then, so it neither begins nor
+ * ends a problem.
+ */
 export const SETTLE_MS = 30_000
 
 /** Decides which addresses of name servers most vantages reach. Without evidence, an address keeps its state. */
 export class Reachability {
   #watched: ReadonlyMap<string, Watched> = new Map()
 
-  /** Undefined if it is not known. */
+  /** Whether most vantages reach an address; undefined if it is not known. */
   of(address: string): boolean | undefined {
     return this.#watched.get(address)?.isReachable
   }
@@ -83,6 +86,7 @@ function vote(
   return failing.length <= voters.length / 2
 }
 
+/** Whether an address in text form is IPv6. */
 export function isIpv6(address: string): boolean {
   return address.includes(':')
 }

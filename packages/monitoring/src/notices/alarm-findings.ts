@@ -4,12 +4,16 @@ import type { Alarm } from '../alarm/describe-alarms.ts'
 import type { Finding } from './alert.ts'
 import { harmKey } from './harms.ts'
 
+/** A finding with the kind of its alert. */
 export interface Found {
   readonly kind: Kind
   readonly finding: Finding
 }
 
-/** A high failed share often has an unreliable pool as its cause. Whichever of the two pages comes first speaks for both. */
+/**
+ * Joins the findings of alarms with those of problems. A high failed share often has an unreliable pool as its cause. Whichever of the two
+ * pages comes first speaks for both.
+ */
 export class AlarmFindings {
   /** By service: the pools that the page of its share has named. Another pool has other users. */
   #named: ReadonlyMap<string, readonly string[]> = new Map()

@@ -12,7 +12,7 @@ export interface Sight {
   readonly elsewhere: readonly string[] | undefined
   readonly shared: Pick<ClaimedHarms, 'has' | 'extend'>
   readonly attempts: readonly number[]
-  /** Its checks have caught up with its start, and with the end of a cut. */
+  /** Whether its checks have caught up with its start, and with the end of a cut. */
   readonly isSettled: boolean
   /** Whether it can tell that harms are over which no server sees. */
   readonly knowsEnd: (keys: readonly string[]) => boolean

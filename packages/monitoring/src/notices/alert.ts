@@ -18,7 +18,7 @@ export interface Alert {
 /** One problem in an alert. */
 export interface Finding extends Harm {
   readonly message: string
-  /** It is a reason to send a notice. Otherwise it only keeps an alert open that has named it. */
+  /** Whether it is a reason to send a notice. Otherwise it only keeps an alert open that has named it. */
   readonly isDue: boolean
   /** The keys of harms that say the same. A receiver whose open page has one of them is not told again. */
   readonly sameAs?: readonly string[]
@@ -32,6 +32,7 @@ export interface Finding extends Harm {
   readonly about: About
 }
 
+/** All harms of an alert. */
 export function harmsIn({ findings, incident }: Alert): readonly Harm[] {
   return findings ?? harmsOf(incident)
 }
@@ -41,7 +42,7 @@ export function topicOf({ kind, subject }: Pick<Alert, 'kind' | 'subject'>): str
   return kind === 'site_down' ? subject : `${kind}:${subject}`
 }
 
-/** Undefined for a kind of a later release. */
+/** Parses the name of a topic. Undefined for a kind of a later release. */
 export function readTopic(topic: string): Pick<Alert, 'kind' | 'subject'> | undefined {
   const colon = topic.indexOf(':')
   if (colon < 0) return { kind: 'site_down', subject: topic }
@@ -49,7 +50,10 @@ export function readTopic(topic: string): Pick<Alert, 'kind' | 'subject'> | unde
   return isKind(kind) ? { kind, subject: topic.slice(colon + 1) } : undefined
 }
 
-/** Programs that read notices expect an incident. That of a problem has no site, so that none of them takes a site for down. */
+/**
+ * The incident of an alert about problems. Programs that read notices expect one. It has no site, so that none of them takes a site for
+ * down.
+ */
 export function emptyIncident(about: Pick<Alert, 'kind' | 'subject'>, at: number): Incident {
   const times = { firstFailureAt: at, downAt: at, worseAt: at, cachesExpireAt: at, upAt: undefined }
   const id = incidentId(about.subject === '' ? about.kind : topicOf(about), at)

@@ -26,12 +26,14 @@ export interface Notice {
   readonly incident: IncidentBody
 }
 
+/** A harm as a notice lists it. */
 export interface NoticedHarm extends Pick<Harm, 'kind' | 'service' | 'clients'> {
-  /** It is a reason for this message. */
+  /** Whether it is a reason for this message. */
   readonly isNew: boolean
   readonly isFlapping: boolean
 }
 
+/** What `composeNotice` needs besides the alert. */
 export interface NoticeContext extends Pick<Notice, 'seenFrom' | 'link' | 'update' | 'severity' | 'harms'> {
   /** The present answer of the dashboard to whether users are affected. */
   readonly headline: () => Pick<Headline, 'isHurt' | 'heading'>
@@ -44,7 +46,7 @@ export interface NoticeContext extends Pick<Notice, 'seenFrom' | 'link' | 'updat
   readonly series?: { readonly first: Incident; readonly last: Incident }
 }
 
-/** The headline says how things stand, and the rest what has changed since the last message. */
+/** Makes the notice of an alert. The headline says how things stand, and the rest what has changed since the last message. */
 export function composeNotice(alert: Alert, context: NoticeContext): Notice {
   const { seenFrom, link, update, severity, titleOf, series } = context
   const { kind, subject } = alert

@@ -67,7 +67,7 @@ function readSeen(body: unknown): Seen {
 }
 
 const SENDING = 'sending:'
-/** The only witness of an alert has restarted by then. */
+/** The time after which an alert that no server sees is abandoned. Its only witness has restarted by then. */
 export const ABANDONED_MS = 60_000
 /** That is 200,000 harms. The keys must still fit into the part. */
 const HARM_OCTETS_MAX = 1_800_000

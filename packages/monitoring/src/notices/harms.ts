@@ -21,7 +21,7 @@ export interface Harm {
   readonly seenAt?: number
   /** When its pool was last seen working, if that is known. */
   readonly workedAt?: number | undefined
-  /** Clients have left the pool, because it fails a steady share of its probes. */
+  /** Whether clients have left the pool, because it fails a steady share of its probes. */
   readonly isUnreliable?: boolean
 }
 
@@ -45,14 +45,14 @@ export function hasNoAddress(harms: readonly Harm[]): boolean {
   return harms.some(({ kind }) => kind === 'no_address')
 }
 
-/** Saved notices have these keys, so they must not change. */
+/** The key of a harm. Saved notices have these keys, so they must not change. */
 export function harmKey(subject: string, kind: Harm['kind'], group = ''): string {
   return hash('sha256', `${subject} ${kind} ${group}`, 'base64url').slice(0, 8)
 }
 
 /**
- * The pools of a sick site become unreliable one by one, over minutes. They share a key, so that a receiver is paged once. A pool
- * that comes much later than the first has a cause of its own.
+ * The key of the harm of an unreliable pool. The pools of a sick site become unreliable one by one, over minutes. They share a key, so that
+ * a receiver is paged once. A pool that comes much later than the first has a cause of its own.
  */
 export function unreliableKey(service: string, group: string, afterFirstMs: number): string {
   return harmKey(afterFirstMs < TOGETHER_MS ? '' : service, 'partial', `unreliable ${group}`)

@@ -102,6 +102,7 @@ type Entry = readonly [key: string, SentNotice]
 
 const OPEN = new LastResult<ReadonlyMap<string, readonly Entry[]>>()
 
+/** The name of the receiver in a key of the ledger. */
 export function receiverIn(key: string): string {
   return key.slice(0, NAME_LENGTH)
 }
@@ -123,4 +124,5 @@ function withoutOldEnds(all: SentNotices): SentNotices {
 }
 
 const HARMS_MAX = 20
+/** The most ends that the ledger keeps. */
 export const ENDS_MAX = 2000

@@ -9,7 +9,7 @@ export interface Sender {
   /** The number of servers that try to send before this one. */
   readonly rank: number
   readonly isOnlyServer: boolean
-  /** It hears fewer than half of the vantages. */
+  /** Whether it hears fewer than half of the vantages. */
   readonly isInMinority: boolean
   /** For so long after a start or a repair, verdicts may still describe the time before. */
   readonly recoveryMs: number
@@ -21,13 +21,14 @@ export interface Draft {
   readonly isAboutSender: boolean
   /** The alert says that a site is down. */
   readonly isAboutSite: boolean
-  /** The receiver merges what it gets, as Alertmanager does. */
+  /** Whether the receiver merges what it gets, as Alertmanager does. */
   readonly isMerged: boolean
   readonly change: NewHarm | { readonly kind: 'end'; readonly since: number } | undefined
-  /** The receiver is due to get the last notice again. */
+  /** Whether the receiver is due to get the last notice again. */
   readonly needsRepetition: boolean
 }
 
+/** Harm that a receiver has not been told yet. */
 export interface NewHarm {
   readonly kind: 'harm'
   readonly since: number
@@ -35,7 +36,7 @@ export interface NewHarm {
   readonly dueAt?: number
   /** When the last notice of the same incident was sent; -Infinity if there is none. */
   readonly toldAt: number
-  /** It is known where the clients went. */
+  /** Whether it is known where the clients went. */
   readonly hasMoves: boolean
   readonly grounds: Grounds
 }
@@ -51,12 +52,13 @@ export interface Grounds {
   readonly kind: 'agreed' | 'disputed' | 'outdated' | 'problem'
   /** The places that see it, if they are half of all places or fewer. */
   readonly seenFrom: readonly string[]
-  /** The previous process opened the incident. */
+  /** Whether the previous process opened the incident. */
   readonly isRecalled?: boolean
   /** Present if the endpoints were removed, and none is down. */
   readonly removedAt?: number
 }
 
+/** How a notice is sent. */
 export interface Sending {
   /** False for a repetition. */
   readonly isNews: boolean
@@ -107,7 +109,7 @@ export function whenSure({ kind, isRecalled, removedAt }: Grounds, { contact, re
 
 /** The first server sends a page at the latest so long after it has seen the harm (EA1). */
 export const DEADLINE_MS = 130_000
-/** Each server waits so long for each one that ranks before it. */
+/** The time that each server waits for each one that ranks before it. */
 export const RANK_MS = 30_000
 /** A server often returns with its site. Another one that has not heard it yet sends the same end, and reports that by this time. */
 const HEARD_MS = 6000

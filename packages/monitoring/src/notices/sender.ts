@@ -3,7 +3,7 @@ import { type ProbeTarget, turnMs } from '@windrose/health'
 import { BEAT_MS, LastResult, SILENCE_MS } from '@windrose/system'
 import { DEADLINE_MS, type Sender } from './send-now.ts'
 
-/** `server` is the name of this one: `vantage/name`. */
+/** What this server knows about itself as a sender of notices. `server` is its name: `vantage/name`. */
 export function describeSender(fleet: Fleet, server: string): Sender {
   const { peers, prober, contact, clock, endpointIndex } = fleet
   const others = peers.filter(({ kind }) => kind === 'server')

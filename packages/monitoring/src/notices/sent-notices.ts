@@ -4,6 +4,7 @@ import * as z from 'zod'
 /** The last notice that was sent, by receiver and topic. Stores and the state file have it under the name `told`. */
 export type SentNotices = Readonly<Record<string, SentNotice>>
 
+/** The last notice that a receiver has got about one topic. */
 export interface SentNotice {
   readonly status: 'down' | 'up'
   /** Epoch milliseconds. Of two entries, the later one counts. */

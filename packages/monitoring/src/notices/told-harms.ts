@@ -2,7 +2,7 @@ import { earlierOf, elapsedMs, type LivedTime, LONG_AGO } from '@windrose/system
 import type { Harm } from './harms.ts'
 
 interface Told {
-  /** A notice has named it, and it has not been over since. */
+  /** Whether a notice has named it, and it has not been over since. */
   isKnown: boolean
   /** How often a notice has had it as news, and when last. */
   times: number
@@ -157,7 +157,7 @@ export class ToldHarms {
 interface Sight {
   readonly now: LivedTime
   readonly isSettled: boolean
-  /** The receiver has an open alert with this harm. */
+  /** Whether the receiver has an open alert with this harm. */
   readonly isInAlert: boolean
 }
 
@@ -189,6 +189,7 @@ const COVERED_MS = 12_000
 /** The same for a finding that `isAverage`. */
 const AVERAGE_MS = 180_000
 const FLAPPING_TIMES = 3
+/** The time for which a harm that flaps is no news. */
 export const FLAPPING_MS = 900_000
 /** Another server may see harm, or its end, this much earlier. */
 export const AGREE_MS = 30_000

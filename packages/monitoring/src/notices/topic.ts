@@ -11,10 +11,12 @@ import type { SentNotice } from './sent-notices.ts'
 import { ToldHarms } from './told-harms.ts'
 import { ClaimedHarms, type SharingMoment } from './waits/claimed-harms.ts'
 
+/** Whether the notice of an incident says "down" or "up". */
 export function statusOf({ upAt }: Incident): Notice['status'] {
   return upAt === undefined ? 'down' : 'up'
 }
 
+/** What a `Topic` needs to know at one moment. */
 export interface TopicMoment extends SharingMoment {
   /** Milliseconds of LivedClock, as all times of a topic. */
   readonly now: LivedTime
@@ -49,7 +51,7 @@ export class Topic {
   sentAt: number = Number.NEGATIVE_INFINITY
   seesHarm = false
   isSending = false
-  /** The notice on its way is a page that may stand for other topics. */
+  /** Whether the notice on its way is a page that may stand for other topics. */
   isSharing = false
   /** The id that the receiver has for the last incident that this server saw end. */
   endedId: string | undefined
@@ -70,12 +72,12 @@ export class Topic {
     return this.harms.news.length > 0 || (this.#isEnding && !this.isHeldOpen && !this.#firesElsewhere)
   }
 
-  /** The incident is over, but something has flapped, and is likely to fail again. */
+  /** Whether the incident is over, but something has flapped, and is likely to fail again. */
   get isHeldOpen(): boolean {
     return this.#isEnding && this.harms.hasFlapping
   }
 
-  /** It has had no harm for so long that a new topic would do the same. */
+  /** Whether it has had no harm for so long that a new topic would do the same. */
   get isSpent(): boolean {
     return !this.isSending && this.harms.isEmpty
   }

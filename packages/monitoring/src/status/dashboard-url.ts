@@ -12,7 +12,7 @@ export function dashboardUrl({ url, listen, tls }: Control): string {
   return url?.replace(/\/+$/, '') ?? own
 }
 
-/** The same, if other machines can open it; otherwise null. */
+/** Like `dashboardUrl`, but null if other machines cannot open it. */
 export function openDashboardUrl(control: Control): string | null {
   const { address } = control.listen.at(-1)!
   const isUnspecified = /^[0:.]+$/.test(address)

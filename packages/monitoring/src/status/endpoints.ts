@@ -85,6 +85,7 @@ function endpointBody(
   }
 }
 
+/** The services as the status shows them. */
 export function serviceBodies(configuration: Configuration, health: HealthTable): StatusBody['services'] {
   const counts = countEndpoints(configuration, health, 'service')
   return configuration.services.map(({ name, ttl, steps }, index) => ({

@@ -70,8 +70,8 @@ export function findCauses({ problems, incidents, sites, servers, agents }: Fact
 }
 
 /**
- * The configuration does not have the site of a store. Its `label` may, or else the time of its loss: `laterMs` after that of the
- * site's servers and agents.
+ * Whether a store seems to stand at a site. The configuration does not say so. Its `label` may, or else the time of its loss: `laterMs`
+ * after that of the site's servers and agents.
  */
 export function seemsStoreOf(site: string, siteNames: readonly string[], label: string, laterMs: number): boolean {
   const named = siteNames.filter((name) => label.split(/[^a-z0-9]+/i).includes(name))

@@ -8,7 +8,7 @@ import { Found, lookupName, type ZoneSet } from '@windrose/zone'
 
 const FOUND_SHOWN = 10
 
-/** Finds what contains the text, which is in lower case. */
+/** Finds the sites, services, names and endpoints that contain a text, which is in lower case. */
 export async function find({ host, served, fleet }: Server, text: string, signal: AbortSignal): Promise<FoundBody> {
   const slice = new TimeSlice(host.clock, signal)
   const { configuration, zones } = served.current.compiled

@@ -50,6 +50,7 @@ function listLosses({ fleet, self, stores }: Server, predictor: LossPredictor): 
   ]
 }
 
+/** The stores as the status shows them. */
 export function storeBodies({ stores }: Pick<Server, 'stores'>): StatusBody['stores'] {
   return stores.map(({ label, link }) => ({
     store: label,
@@ -59,7 +60,7 @@ export function storeBodies({ stores }: Pick<Server, 'stores'>): StatusBody['sto
   }))
 }
 
-/** This server first, then the others by name. */
+/** The servers as the status shows them: this one first, then the others by name. */
 export function serverBodies(
   { host, fleet, self, served, queryRates }: Server,
   dashboards: Dashboards,
@@ -93,6 +94,7 @@ export function serverBodies(
   return [own, ...others]
 }
 
+/** The agents as the status shows them. */
 export function agentBodies({ fleet }: Pick<Server, 'fleet'>): readonly KnownAgentBody[] {
   return byName(fleet.roster.members, 'agent').map((peer) => ({
     ...peerBody(fleet, peer),

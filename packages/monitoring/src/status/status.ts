@@ -15,8 +15,9 @@ import { addSetupRoute } from './setup.ts'
 import { buildSummary, formatControl, type Summary } from './summary.ts'
 import { limitToTeam } from './team-status.ts'
 
+/** Gives other features the status of this server. */
 export interface Status {
-  /** `control` is the address that a request came to. */
+  /** The status without its endpoints. `control` is the address that a request came to. */
   readonly summary: (control: string, team?: string) => Summary
   readonly dashboards: Dashboards
 }
@@ -80,8 +81,8 @@ export function startStatus(
 const LIMITS = { some: 1000, all: Number.POSITIVE_INFINITY, off: 0 } as const
 
 /**
- * Prints the status as JSON in pieces, and lets other work run between them: a hundred thousand endpoints take a second, and
- * health and snapshots must not wait that long. If the caller leaves, the stream ends it at the next piece.
+ * Writes the status as JSON in pieces, and lets other work run between them: a hundred thousand endpoints take a second, and health and
+ * snapshots must not wait that long. If the caller leaves, the stream ends it at the next piece.
  */
 async function* streamStatus(server: Server, summary: () => Summary, choice: EndpointChoice): AsyncGenerator<string> {
   const { listed, leftOut } = listEndpoints(server, choice)

@@ -71,13 +71,13 @@ export class KnownDenials {
   }
 }
 
-/** 256 KiB in all. The records of a zone with usual names take less than half of a slot. */
+/** The number of slots, 256 KiB in all. The records of a zone with usual names take less than half of a slot. */
 const SLOTS = 256
 const SLOT_SHIFT = 24
 const SLOT_OCTETS = 1024
 const SLOT_WORDS = 8
 const Slot = { nsec: 0, encloser: 1, time: 2, length: 3, records: 4, zone: 5 } as const
-/** Then the signatures are looked up again: they may have to be renewed. */
+/** How long a slot is valid. Then the signatures are looked up again: they may have to be renewed. */
 const KEPT_SECONDS = 60
 /** Octets of a record between the labels of its owner and its rdata: pointer, type, class, TTL and length. */
 const RECORD_HEAD = 12

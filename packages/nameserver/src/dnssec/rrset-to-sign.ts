@@ -35,7 +35,7 @@ interface Surroundings {
 
 /** The RRset to sign: an RRset of a zone, the variant that was copied into the response, or records as values. One per thread. */
 export class RrsetToSign {
-  /** -1 if the RRset is not in a zone. */
+  /** Its number in the zone's image; -1 if the RRset is not in a zone. */
   rrset = -1
   #values: readonly Rr[] | undefined = undefined
   /** The type to remove from an NSEC's type list, or 0. */

@@ -112,8 +112,8 @@ export function createSignatures(count: number, before?: Int32Array): Int32Array
 }
 
 /**
- * Signatures are renewed after half of their lifetime, or up to 18 hours earlier, so that those made together are not renewed
- * together.
+ * When a signature is due for renewal. Signatures are renewed after half of their lifetime, or up to 18 hours earlier, so that those made
+ * together are not renewed together.
  */
 function renewal(expiration: number, b: number): number {
   return expiration - VALID_SECONDS / 2 - (b & 0xffff)
@@ -147,5 +147,5 @@ const SLOT_WORDS = 21
 /** Number of neighbouring slots where a signature may be. */
 const CHOICES = 8
 const SLOTS_MIN = 4096
-/** 64 MB. */
+/** The most slots of the table, which then takes 64 MB. */
 const SLOTS_MAX = 800_000

@@ -27,7 +27,7 @@ export class Signer {
     this.#counters = counters
   }
 
-  /** Epoch seconds. */
+  /** The time in epoch seconds. */
   get #now(): number {
     return this.#clock.seconds >>> 0
   }
@@ -76,7 +76,7 @@ export class Signer {
   }
 }
 
-/** Takes about half a percent of a core. */
+/** The most signatures a second for single clients. That takes about half a percent of a core. */
 const SIGNED_FOR_ONE_MAX = 100
 
 /** The keys that sign RRsets of a type. */

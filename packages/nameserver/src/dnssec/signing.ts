@@ -2,13 +2,13 @@
 export interface SigningKey {
   /** DNSSEC algorithm number. */
   readonly algorithm: number
-  /** At most SIGNATURE_OCTETS_MAX. */
+  /** The length of its signatures, at most SIGNATURE_OCTETS_MAX. */
   readonly signatureOctets: number
   readonly tag: number
   /** 64 bits unique to this key: the signatures of all keys are in one table. */
   readonly hashA: number
   readonly hashB: number
-  /** Passed to `Sign`. */
+  /** The key as `Sign` needs it. */
   readonly handle: unknown
   /** Epoch seconds at which the key leaves the zone; undefined if no date is set. */
   readonly withdrawnAt?: number
@@ -24,7 +24,7 @@ export interface ZoneSigner {
 
 /** Keys and signatures for the answers of signed zones. */
 export interface Signing {
-  /** By zone; undefined if the zone is not signed. */
+  /** The keys of each zone; undefined if the zone is not signed. */
   readonly signers: readonly (ZoneSigner | undefined)[]
   /** The signatures of all threads: see SignatureTable. */
   readonly table: Int32Array
@@ -33,9 +33,10 @@ export interface Signing {
 /** Signs with a key's handle. It is passed in because the answer path has no cryptography. */
 export type Sign = (handle: unknown, data: Uint8Array, algorithm: number) => Uint8Array
 
-/** Of an RSA key with 4096 bits (RFC 5702 section 2). */
+/** The longest signature: that of an RSA key with 4096 bits (RFC 5702 section 2). */
 export const SIGNATURE_OCTETS_MAX = 512
 
-/** Lifetime of a signature. The other constant allows for resolvers whose clocks are behind ours. */
+/** The lifetime of a signature. */
 export const VALID_SECONDS: number = 14 * 86400
+/** How long before its making a signature begins to be valid. That allows for resolvers whose clocks are behind ours. */
 export const BACKDATED_SECONDS: number = 3 * 3600

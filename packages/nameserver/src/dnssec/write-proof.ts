@@ -105,7 +105,7 @@ const ANSWERS = 6
 const AUTHORITIES = 8
 
 const POINTER = 2
-/** Type, class, TTL and length. */
+/** The octets of a record's type, class, TTL and length. */
 const RECORD_REST = 10
 /** Octets of an RRSIG's rdata before the signer's name. */
 const SIGNATURE_HEAD = 18

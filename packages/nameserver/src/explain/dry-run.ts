@@ -29,7 +29,9 @@ export function composeQuestion(question: ExplainedQuestion): ComposedQuestion {
 
 /** What the answer to a question depends on. */
 export interface AnswerSource {
-  /** Questions for the same name and type with equal keys have the same likely answers, except for the ECS scope. */
+  /**
+   * A key of the decisions. Questions for the same name and type with equal keys have the same likely answers, except for the ECS scope.
+   */
   readonly key: string
   /** The ECS scope; undefined if the question has no client subnet. */
   readonly scope: number | undefined
@@ -148,8 +150,11 @@ function isTooRare(share: number, { variants: { length } }: Decision): boolean {
   return share <= SHARE_MIN * (length > FEW ? length : 1)
 }
 
-/** Every draw may open another one in a chain of services. Below this share, one answer stands for all the rest. */
+/**
+ * The smallest share that is explored. Every draw may open another one in a chain of services. Below this share, one answer stands for all
+ * the rest.
+ */
 const SHARE_MIN = 2 ** -16
 
-/** Draws are unsigned 32-bit numbers. */
+/** The number of possible draws, which are unsigned 32-bit numbers. */
 const DRAW_RANGE = 2 ** 32

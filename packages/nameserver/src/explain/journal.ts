@@ -38,6 +38,7 @@ export interface ExplainedDecision {
   readonly picked?: ClientPick
 }
 
+/** The decision for the address hints of an HTTPS or SVCB record. */
 export interface ExplainedHint extends ExplainedDecision {
   /** The steered name that the record points to. */
   readonly target: Name
@@ -77,7 +78,7 @@ export class Journal {
   decisions: ExplainedDecision[] = []
   /** The target of the record whose address hints are being made. */
   hinted: Name | undefined
-  /** By entry of the answer cache. */
+  /** The decisions, by entry of the answer cache. */
   readonly #remembered: Map<number, Pick<ExplainedDecision, 'decision' | 'cohort'>> = new Map()
 
   /** Clears the entries of the last question. */

@@ -9,12 +9,13 @@ import { WHOAMI_SERVICE } from '../steered/built-in-services.ts'
 /** The service that decided an answer, and the site it leads to. */
 export interface SteeredTo {
   readonly service: string
-  /** Undefined if the service gave no address of its own, for example for an alias. */
+  /** The site of the answer; undefined if the service gave no address of its own, for example for an alias. */
   readonly site?: string
   /** The service's epoch. It changes whenever the service may decide differently. */
   readonly epoch: number
 }
 
+/** The length of a response, with what the query log says about it. */
 export interface TracedResponse {
   readonly length: number
   readonly steeredTo: SteeredTo | undefined

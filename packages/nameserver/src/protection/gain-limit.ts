@@ -3,7 +3,7 @@ import type { Exchange } from '../exchange.ts'
 
 /** The rate limit for clients that have not proved their address (UDP without a valid cookie). */
 export interface RateLimit {
-  /** `report` only counts the responses that `on` would truncate. */
+  /** Whether the limit applies. `report` only counts the responses that `on` would truncate. */
   readonly mode: 'on' | 'report' | 'off'
   /**
    * Octets per second by which the responses to one address (IPv6: /64) may exceed its queries. Its /24 (/56) may gain ten times
@@ -79,7 +79,7 @@ export function createGains(seed: number): Int32Array {
 }
 
 const LINES = 16_384
-/** One cache line of the processor. */
+/** The words of a line, which fills one cache line of the processor. */
 const LINE_WORDS = 16
 const SEED: number = LINES * LINE_WORDS
 const NONE = -1
@@ -90,9 +90,9 @@ const FIRST_HOST = 4
 const HOSTS = 6
 /** A network may gain this many times as much as one address. */
 const NETWORK_FACTOR = 10
-/** Times of threads that answer at the same moment differ by less. */
+/** How far the time of one thread may lag behind another's. Threads that answer at the same moment differ by less. */
 const BEHIND_MAX_MS = 1000
-/** A longer pause empties every bucket. The limit keeps the product below exact. */
+/** The longest pause that is counted. A longer one empties every bucket, and the limit keeps the product below exact. */
 const PAUSE_MAX_MS = 1000 * NETWORK_FACTOR
 
 /** A number for the /24 or /56. Two /56 may get the same number and then share the limit. */

@@ -4,7 +4,7 @@ import { GainLimit } from './gain-limit.ts'
 
 /** The memory of the rate limit and of cookies. All answering threads share it, and it survives reloads and thread restarts. */
 export interface ProtectionMemory {
-  /** See createGains. */
+  /** The table of the rate limit, from `createGains`. */
   readonly gains: Int32Array
   /** 16 random octets, used for cookies if the settings have no secret. */
   readonly cookieSecret: Uint8Array
@@ -16,7 +16,7 @@ export class Protection {
   seconds = 0
   /** Milliseconds modulo 2^32, as an integer. Only for differences. */
   milliseconds = 0
-  /** A dry run replaces it for a while, so that its queries are charged to no client. */
+  /** The rate limit. A dry run replaces it for a while, so that its queries are charged to no client. */
   gains: GainLimit
   /** Valid cookies that were made with the first secret. */
   readonly knownCookies: KnownCookies = new KnownCookies()
@@ -29,7 +29,7 @@ export class Protection {
     this.#ownSecrets = [viewOf(memory.cookieSecret)]
   }
 
-  /** Transports set the time before each batch, in milliseconds since 1970. */
+  /** Sets the time, in milliseconds since 1970. Transports call it before each batch. */
   setTime(now: number): void {
     this.seconds = Math.floor(now / 1000) | 0
     this.milliseconds = now | 0
@@ -80,14 +80,14 @@ class KnownCookies {
   }
 }
 
-/** 64 kB in all, and one cache line of the processor for each cookie. */
+/** How many cookies are kept: 64 kB in all, and one cache line of the processor for each. */
 const SLOTS = 1024
 const SLOT_WORDS = 16
 const COOKIE_WORDS = 6
 const ADDRESS: number = COOKIE_WORDS
 const FAMILY = 10
 
-/** The last octets of a cookie are those of its hash, so cookies are spread evenly. */
+/** The slot of a cookie. The last octets of a cookie are those of its hash, so cookies are spread evenly. */
 function slotOf(cookie: DataView): number {
   return (cookie.getInt32(20) & (SLOTS - 1)) * SLOT_WORDS
 }

@@ -2,9 +2,9 @@ import { equalNames, type Name } from '@windrose/dns'
 
 /** A secret that two name servers share (RFC 8945). */
 export interface TsigKey {
-  /** In lower case, because the hash covers this form. */
+  /** The name of the key, in lower case, because the hash covers this form. */
   readonly name: Name
-  /** For example `hmac-sha256`. */
+  /** The name of the algorithm, such as `hmac-sha256`. */
   readonly algorithm: string
   readonly secret: Uint8Array
 }

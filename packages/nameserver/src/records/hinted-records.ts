@@ -57,7 +57,7 @@ function mayShorten({ entries }: AnswerCache, variant: number): boolean {
   return (entries[entries[variant + Variant.entry]! + Entry.flags]! & EntryFlag.mayShorten) !== 0
 }
 
-/** Enough for clients, and small enough for responses over UDP. */
+/** The most address hints of one family: enough for clients, and few enough for responses over UDP. */
 const HINTS_MAX = 8
 
 /** The hints of one steered name, by key, for the records that point to it. */
@@ -68,7 +68,7 @@ const FAMILIES = [
   { isIpv6: true, key: SvcParamKey.IPV6HINT },
 ] as const
 
-/** Empty if the service answers with a CNAME or with nothing. */
+/** The address records of a cached variant; empty if the service answers with a CNAME or with nothing. */
 export function addressRecords({ cache }: Runtime, variant: number, owner: Name): readonly Rr[] {
   const isAddresses = variant > 0 && cache.entries[variant + Variant.kind] === VariantKind.addresses
   return isAddresses ? variantRecords(cache, variant, owner) : []

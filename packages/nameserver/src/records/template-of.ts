@@ -12,5 +12,5 @@ export function templateOf<Template extends { readonly suffix: string }>(
   return found
 }
 
-/** Without `_` and `*`, so that a host is neither a wildcard nor a name such as `_acme-challenge`. */
+/** Matches the labels of a host. They have no `_` and `*`, so that a host is neither a wildcard nor a name such as `_acme-challenge`. */
 const LABELS = /^(?!-)[a-z0-9-]{1,63}(?<!-)(\.(?!-)[a-z0-9-]{1,63}(?<!-))*$/

@@ -77,7 +77,10 @@ function formatSubnet({ subnetLength, subnetFamily, subnetSource, subnetAddress 
   return `${formatAddress(subnetAddress.slice(0, subnetFamily === 1 ? 4 : 16))}/${subnetSource}`
 }
 
-/** A line for each of a thousand client maps would not fit into a message. `explain --code` knows all services. */
+/**
+ * The most client maps that the answer describes. A line for each of a thousand would not fit into a message. `explain --code` knows all
+ * services.
+ */
 const MAPS_MAX = 50
 
 function firstServicePerMap(snapshot: Snapshot): Snapshot['services'] {

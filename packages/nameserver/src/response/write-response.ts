@@ -19,7 +19,7 @@ import { writeOpt } from './write-opt.ts'
  * part does not fit, the response has TC set and no records, so that nobody takes a partial answer for a complete one.
  */
 
-/** Flags of the third octet. */
+/** The flag of an authoritative answer, in the third octet of the header. */
 export const AA = 0x04
 const TC = 0x02
 const RD = 0x01

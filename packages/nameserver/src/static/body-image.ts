@@ -42,7 +42,7 @@ export const BodyHalf = {
   leadsOn: 15,
 } as const
 
-/** Two bodies fill one cache line of the processor. */
+/** The words of one body. Two bodies fill one cache line of the processor. */
 export const BODY_WORDS = 8 as const
 
 /** The body of a zone's negative answers, its SOA: the same for NODATA and NXDOMAIN. */

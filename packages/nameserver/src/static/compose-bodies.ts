@@ -52,7 +52,7 @@ interface ZoneBodies {
 /** What lets bodies be used again. */
 export interface KeptBodies {
   readonly cache: BuildCache
-  /** By zone. Equal keys mean an equal zone, among zones with the same apexes. */
+  /** The key of each zone. Equal keys mean an equal zone, among zones with the same apexes. */
   readonly keys: readonly string[]
 }
 
@@ -104,7 +104,8 @@ function composeZone(
 }
 
 /**
- * An RRset answers its owner name, the NS of a cut all names below the cut, and an RRset of a wildcard all names that match it.
+ * Composes the body of an RRset. An RRset answers its owner name, the NS of a cut all names below the cut, and an RRset of a wildcard all
+ * names that match it.
  */
 function composeRrset(zones: ZoneSet, image: ZoneImage, rrset: number, store: BodyStore): void {
   const owner = ownerName(image, rrset)

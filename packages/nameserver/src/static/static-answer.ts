@@ -51,9 +51,10 @@ export function anyRecord(owner: Name, ttl = 3600): Rr {
   return { owner, rtype: Rtype.HINFO, rclass: Rclass.IN, ttl, rdata: RFC8482 }
 }
 
-/** HINFO has two character-strings, in the same format as TXT. */
+/** The rdata of that HINFO: two character-strings, in the same format as TXT. */
 const RFC8482: Uint8Array = textRdata([asciiOctets('RFC8482'), new Uint8Array(0)])
 
+/** An authoritative answer with these parts, and empty otherwise. */
 export function answered(parts: Partial<Answer>): Answer {
   return {
     rcode: Rcode.NOERROR,

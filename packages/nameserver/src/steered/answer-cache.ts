@@ -39,7 +39,7 @@ export class AnswerCache {
   readonly #slots: Int32Array
   readonly #slotBase: Int32Array
   #snapshot: Snapshot
-  /** By service. */
+  /** By service: the seed of its client hash. */
   readonly #seeds: Int32Array
   /** By service: whether it may answer with a CNAME. */
   readonly #cnames: Uint8Array
@@ -341,7 +341,10 @@ export class AnswerCache {
     this.#bodyEnd = 0
   }
 
-  /** Both stores start small and double up to their limit: most servers have few services. A single decision always fits. */
+  /**
+   * Makes room for one more decision. Both stores start small and double up to their limit: most servers have few services. A single
+   * decision always fits.
+   */
   #makeRoom(words: number, octets: number): void {
     const isFull = (): boolean =>
       this.#entryEnd + words > this.#room.words || this.#bodyEnd + octets > this.#room.octets
@@ -386,7 +389,7 @@ function lengthen(numbers: Int32Array, length: number): Int32Array {
   return longer
 }
 
-/** Entry 0 means "none". */
+/** The position of the first entry, because 0 means "none". */
 const FIRST_ENTRY = 1
 const DRAW_RANGE = 2 ** 31
 const DRAW_MAX = 2 ** 31 - 1

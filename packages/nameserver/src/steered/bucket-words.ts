@@ -38,6 +38,7 @@ export function writeBuckets(buckets: BucketTable, words: Int32Array, table: num
   return hash
 }
 
+/** Whether two ranges of an array have the same words. */
 export function equalWords(words: Int32Array, one: number, other: number, length: number): boolean {
   for (let i = 0; i < length; i++) if (words[one + i] !== words[other + i]) return false
   return true

@@ -7,7 +7,7 @@ export interface Room {
   readonly octets: number
 }
 
-/** 8 MB hold over 100,000 variants of two IPv4 addresses. */
+/** The size without large pools. 8 MB hold over 100,000 variants of two IPv4 addresses. */
 export const BASIC_ROOM: Room = { words: 4 << 20, octets: 8 << 20 }
 
 /** How large the stores may grow. Large pools add room for their answers, so that these do not displace each other all the time. */
@@ -25,9 +25,9 @@ export function roomFor(services: readonly Service[]): Room {
   return { words, octets }
 }
 
-/** Two for each endpoint, before a change and after it. */
+/** The variants to make room for, for each endpoint of a large pool: two before a change, and two after it. */
 const VARIANTS_EACH = 4
-/** Of an AAAA record. */
+/** The length of an AAAA record. */
 const RECORD_OCTETS = 28
-/** Two tables with 16 bits for each bucket. */
+/** The words of two bucket tables with 16 bits for each bucket. */
 const TABLE_WORDS = FINE_BUCKETS

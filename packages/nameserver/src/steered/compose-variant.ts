@@ -37,5 +37,5 @@ export function recordsLength(endpoints: readonly Endpoint[]): number {
 
 const RTYPES: Readonly<Record<Endpoint['kind'], number>> = { ipv4: Rtype.A, ipv6: Rtype.AAAA, name: Rtype.CNAME }
 
-/** Pointer, type, class, TTL and length. */
+/** The octets of a record before its rdata: pointer, type, class, TTL and length. */
 export const RECORD_FIXED: number = 12

@@ -28,7 +28,7 @@ export class KnownVariants {
   }
 }
 
-/** Bounds the decisions that are kept alive for the comparison. */
+/** The most decisions that are kept alive for the comparison. */
 const KNOWN_MAX = 128
 
 function addToHash(hash: number, { endpoints, share, from = -1 }: Variant): number {

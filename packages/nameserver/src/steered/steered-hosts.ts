@@ -19,6 +19,7 @@ export function steeredHosts(
   return [...found.values()]
 }
 
+/** Whether records of this type name hosts whose addresses may be added: MX and SRV. */
 export function pointsAtHosts(rtype: number): boolean {
   return rtype === Rtype.MX || rtype === Rtype.SRV
 }

@@ -4,6 +4,7 @@ import type { Exchange } from '../exchange.ts'
 import { CLIENT_COOKIE, COOKIE, type Query } from './query.ts'
 import { copyOctets } from './slice.ts'
 
+/** The length of a message's header, in octets. */
 export const HEADER_LENGTH: number = 12
 
 /**
@@ -85,7 +86,8 @@ function parseRecords(exchange: Exchange, start: number, acceptsSubnet: boolean)
 }
 
 /**
- * `fixed` is the position after the owner. Unknown options are ignored (RFC 6891 6.1.2), as are the values of NSID and keepalive.
+ * Reads an OPT record. `fixed` is the position after its owner. Unknown options are ignored (RFC 6891 6.1.2), as are the values of NSID and
+ * keepalive.
  */
 function parseOpt({ packetView: packet, query }: Exchange, fixed: number, acceptsSubnet: boolean): number {
   const end = fixed + 10 + packet.getUint16(fixed + 8)

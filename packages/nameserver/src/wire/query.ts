@@ -43,6 +43,7 @@ export class Query {
   readonly subnetAddress: Uint8Array = new Uint8Array(this.subnet.buffer, SUBNET_FIXED)
 }
 
-/** Octets of a client cookie, and of a cookie with a server part like ours: RFC 7873 4, RFC 9018 4. */
+/** The octets of a client cookie (RFC 7873 4). */
 export const CLIENT_COOKIE = 8
+/** The octets of a cookie with a server part like ours (RFC 9018 4). */
 export const COOKIE = 24

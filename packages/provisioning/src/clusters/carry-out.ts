@@ -31,6 +31,7 @@ export function writeDerived(dir: string, files: readonly NewFile[]): string[] {
   })
 }
 
+/** The step that installs the chart in each cluster. */
 export function installStep(clusters: readonly Cluster[]): Step {
   return step(
     'Run each line against its cluster, one after the other. CHART is the chart of windrose:',
@@ -41,6 +42,7 @@ export function installStep(clusters: readonly Cluster[]): Step {
   )
 }
 
+/** The steps that set up the agents. */
 export function agentSteps(vantages: readonly string[]): Step[] {
   if (vantages.length === 0) return []
   return [

@@ -11,8 +11,9 @@ import { openFolder } from '../folder/open-folder.ts'
  * server's folder, each cluster has a Secret and the values of the chart. `derive-clusters.ts` keeps them up to date.
  */
 
-/** Paths in a cluster's folder. */
+/** The file of a cluster's Secret, in its folder. */
 export const SECRET_FILE = 'secret.yaml'
+/** The file of a cluster's values for the chart, in its folder. */
 export const VALUES_FILE = 'values.yaml'
 /** The name of the Secret, and the start of the names of the chart's objects. Certificates have the names of its Services. */
 export const OBJECT_NAME = 'gslb-windrose'
@@ -20,6 +21,7 @@ export const OBJECT_NAME = 'gslb-windrose'
 /** A cluster. Its vantage is also its site and the name of its folder, and `name` is that of its name servers in the zone. */
 export type Cluster = RecordedServer
 
+/** A fleet of clusters and agents, as its folder records it. */
 export interface ClusterFleet {
   readonly dir: string
   readonly zone: string
@@ -28,11 +30,12 @@ export interface ClusterFleet {
   readonly agents: readonly string[]
 }
 
+/** Whether `init --kubernetes` has written this folder. */
 export function isClusterFolder(dir: string): boolean {
   return existsSync(join(dir, CLUSTERS_FILE))
 }
 
-/** Throws a CommandFailure. */
+/** Reads the fleet of a folder of `init --kubernetes`. Throws a CommandFailure. */
 export function readClusterFolder(dir: string): ClusterFleet {
   openFolder(dir)
   const file = join(dir, CLUSTERS_FILE)
@@ -44,12 +47,13 @@ export function readClusterFolder(dir: string): ClusterFleet {
   return { dir, zone, clusters, agents }
 }
 
+/** Formats the file that records the clusters and the agents. */
 export function formatClusters({ zone, clusters, agents }: ClusterFleet): string {
   const header = '# The clusters and agents of the fleet. "windrose fleet add" rewrites this file.'
   return formatMembers({ zone, servers: clusters, agents }).replace(/^#.*/, header)
 }
 
-/** The replicas of a cluster share one key and one Redis user. */
+/** The member that stands for the replicas of a cluster. They share one key and one Redis user. */
 export function replicasOf({ vantage }: Cluster): Member {
   return { kind: 'server', vantage, name: '*' }
 }

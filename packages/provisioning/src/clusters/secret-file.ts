@@ -10,11 +10,13 @@ export type SecretFiles = Readonly<Record<string, Buffer>>
 
 /** Only the Secret has these. All its other files are made from the rest of the folder. */
 const OWN = ['fleet.key', 'redis.password', 'token'] as const
+/** The files of a Secret, with the cluster's own key, password and token. */
 export type OwnSecrets = SecretFiles & Readonly<Record<(typeof OWN)[number], Buffer>>
 
 /** `kubectl apply` keeps a copy of the object in an annotation, which may have 256 KiB. */
 const SECRET_KIB_MAX = 250
 
+/** Makes the key, the password and the token of a new cluster. */
 export function makeOwnSecrets(): OwnSecrets {
   const { password, privateKey } = makeSecrets()
   return {
@@ -24,7 +26,7 @@ export function makeOwnSecrets(): OwnSecrets {
   }
 }
 
-/** Throws a CommandFailure. */
+/** Reads the file of a cluster's Secret. Throws a CommandFailure. */
 export function readSecret(file: string): OwnSecrets {
   const files = existsSync(file) ? parseSecret(readTextFile(file)) : undefined
   if (files !== undefined) return files
@@ -33,7 +35,7 @@ export function readSecret(file: string): OwnSecrets {
   )
 }
 
-/** Undefined unless the text is a Secret with a cluster's own files. */
+/** Parses a Secret; undefined unless it has a cluster's own files. */
 export function parseSecret(text: string): OwnSecrets | undefined {
   if (text.length > 4 * SECRET_KIB_MAX * 1024) return undefined
   try {
@@ -45,7 +47,7 @@ export function parseSecret(text: string): OwnSecrets | undefined {
   }
 }
 
-/** Throws a CommandFailure if it is too large. */
+/** Formats the manifest of a Secret. Throws a CommandFailure if it is too large. */
 export function formatSecret(site: string, files: SecretFiles): string {
   const lines = Object.entries(files).map(([name, octets]) => `  "${name}": "${octets.toString('base64')}"\n`)
   const text = `# The keys of the cluster ${site}, and the files of shared/. "windrose fleet sync" rewrites it. Do not commit it.

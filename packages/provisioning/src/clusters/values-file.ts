@@ -9,8 +9,9 @@ import { CLUSTERS_FILE, FLEET_FOLDER } from '../folder/layout.ts'
 import { FLEET_FILE } from '../folder/revision/pulled-header.ts'
 import { type Cluster, OBJECT_NAME } from './cluster-folder.ts'
 
-/** The Services of the chart, as the pods of their namespace call them. */
+/** The Service of the chart's store, as the pods of its namespace call it. */
 export const STORE_HOST: string = `${OBJECT_NAME}-store`
+/** The Service of the chart's control API, as the pods of its namespace call it. */
 export const CONTROL_HOST: string = `${OBJECT_NAME}-control`
 
 /** The values of a new cluster, without what `withDerived` adds. `image` is `REPOSITORY` or `REPOSITORY:TAG`. */
@@ -79,10 +80,10 @@ const VALUES = z.object({
 /** What the folder needs to know of the values of a cluster. */
 export type Values = z.infer<typeof VALUES>
 
-/** A ConfigMap may have 1 MiB. */
+/** The size limit of the files in a cluster's values. A ConfigMap may have 1 MiB. */
 export const FILES_KIB_MAX = 1000
 
-/** Throws a CommandFailure. */
+/** Parses the values of a cluster. Throws a CommandFailure. */
 export function readValues(file: string, text: string): Values {
   const refuse = (reason: string): never => {
     throw new CommandFailure(`${file}: ${reason}. Correct it first; nothing has changed`)
@@ -112,7 +113,7 @@ export interface Derived {
   readonly formerReceivers: readonly string[]
 }
 
-/** Keeps all other values, and their comments. */
+/** The text of a cluster's values with what is derived. All other values stay, and so do their comments. */
 export function withDerived(
   file: string,
   { text, values }: { text: string; values: Values },

@@ -21,7 +21,7 @@ export interface AddressChange {
 /** The files of a machine that may name the address of a member, by their paths below /etc. */
 export const WITH_ADDRESSES: readonly string[] = [OWN_FILE, STORE_FILE, AGENT_PATH]
 
-/** Throws a CommandFailure. */
+/** The machines of a fleet whose addresses are changing. Throws a CommandFailure. */
 export function readAddressChanges(fleet: Fleet): AddressChange[] {
   return membersOf(fleet).flatMap((member) => {
     const { moving } = readProgress(join(fleet.dir, machineOf(member)))

@@ -3,10 +3,10 @@ import type { NewFile } from './write-new-files.ts'
 
 /* The file that gives an agent its options. systemd reads it as an EnvironmentFile. */
 
-/** In an agent's folder, and in /etc/default. */
+/** The name of an agent's options file, in its folder and in /etc/default. */
 export const AGENT_FILE = 'windrose-agent'
 
-/** `variables` are further lines. */
+/** Formats an agent's options file. `variables` are further lines. */
 export function formatAgentFile(options: string, variables: readonly string[] = []): string {
   return [`# For /etc/default/${AGENT_FILE}`, ...variables, `OPTIONS="${options}"`, ''].join('\n')
 }
@@ -54,6 +54,7 @@ export function valuesOf(options: string, name: string): string[] {
     .toArray()
 }
 
+/** An agent's options without one of them. */
 export function withoutOption(options: string, name: string): string {
   return options.replaceAll(patternOf(name), '').trim()
 }
@@ -62,6 +63,7 @@ function patternOf(name: string): RegExp {
   return new RegExp(`(?:^| )--${name}[= ](\\S+)`, 'g')
 }
 
+/** An agent's options file, to be written into its folder. */
 export function agentFile(vantage: string, text: string): NewFile {
   return { path: `${machineOf(agentAt(vantage))}/${AGENT_FILE}`, text }
 }

@@ -14,7 +14,7 @@ export const AUTHORITY = {
   retiringKey: 'operator/retiring.key',
 } as const
 
-/** Throws a CommandFailure. */
+/** Reads the certificate authority of a folder. Throws a CommandFailure. */
 export async function readAuthority(dir: string): Promise<PrivateAuthority> {
   const cert = join(dir, AUTHORITY.cert)
   const key = join(dir, AUTHORITY.key)
@@ -42,7 +42,7 @@ export function isRenewing(dir: string): boolean {
   return existsSync(join(dir, AUTHORITY.retiring))
 }
 
-/** With `keepsOld`, the folder goes on trusting the retired authorities. */
+/** Ends the renewal of the authority. With `keepsOld`, the folder goes on trusting the retired ones. */
 export function endRenewal(dir: string, keepsOld: boolean): void {
   const file = join(dir, AUTHORITY.cert)
   const retiring = readCertificates(join(dir, AUTHORITY.retiring))
@@ -50,13 +50,14 @@ export function endRenewal(dir: string, keepsOld: boolean): void {
   for (const path of [AUTHORITY.retiringKey, AUTHORITY.retiring]) rmSync(join(dir, path), { force: true })
 }
 
+/** Whether windrose has made this authority. */
 export function isOurs({ subject = '' }: X509Certificate): boolean {
   return subject.startsWith(AUTHORITY_NAME)
 }
 
 const PEM = /-----BEGIN CERTIFICATE-----[^-]*-----END CERTIFICATE-----\n?/g
 
-/** Empty if the file is missing. Throws a CommandFailure. */
+/** The certificates in a PEM file; none if it is missing. Throws a CommandFailure. */
 export function readCertificates(
   file: string,
   text: string = existsSync(file) ? readTextFile(file) : '',
@@ -68,6 +69,7 @@ export function readCertificates(
   }
 }
 
+/** Whether a certificate is one of the others. */
 export function isAmong(certificate: X509Certificate, others: readonly X509Certificate[]): boolean {
   return others.some(({ raw }) => raw.equals(certificate.raw))
 }

@@ -17,7 +17,10 @@ export interface PrivateAuthority extends Certified {
   issue(hosts: readonly string[], addresses: readonly string[]): Promise<Certified>
 }
 
-/** Only `fleet renew` renews these certificates, and expired ones would cut every server off from all stores on the same day. */
+/**
+ * For how many years certificates are valid. Only `fleet renew` renews them, and expired ones would cut every server off from all stores on
+ * the same day.
+ */
 export const CERTIFICATE_YEARS = 10
 
 /** The start of the subject of each authority that windrose has made. */
@@ -26,6 +29,7 @@ export const AUTHORITY_NAME = 'CN=windrose authority'
 const DAY_MS = 86_400_000
 const P256 = { name: 'ECDSA', namedCurve: 'P-256', hash: 'SHA-256' }
 
+/** Makes a new certificate authority. */
 export async function createPrivateAuthority(now: Date): Promise<PrivateAuthority> {
   // Clients that have two authorities of one name may try only the first.
   const name = `${AUTHORITY_NAME} ${now.toISOString()}`

@@ -9,6 +9,7 @@ export function digestOf(content: Uint8Array): string {
   return hashOctets(asPlainText(content))
 }
 
+/** The SHA-256 of these octets as they are, in hexadecimal. */
 export function hashOctets(content: Uint8Array): string {
   return hash('sha256', content, 'hex')
 }

@@ -3,6 +3,7 @@ import { join } from 'node:path'
 import { reasonOf } from '@windrose/system'
 import { printNote, readTextFile } from '@windrose/terminal'
 
+/** The file that keeps the secrets of a folder out of git. */
 export const IGNORE_FILE = '.gitignore'
 
 /** These are patterns, so they also cover a machine that is added or removed later. */

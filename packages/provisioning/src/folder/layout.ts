@@ -3,25 +3,31 @@ import type { WrittenSettings } from './edits/edits.ts'
 
 /* Where the folder of `init --servers` has its files. */
 
-/** The fleet settings, which `apply` takes. */
+/** The folder of the fleet settings, which `apply` takes. */
 export const FLEET_FOLDER = 'gslb'
-/** Each file in it goes to /etc/windrose of every server, and to no agent. */
+/** The folder whose files go to /etc/windrose of every server, and to no agent. */
 export const SHARED_FOLDER = 'shared'
-/** These two of its files are merged by entry. */
+/** The shared file of the tokens. It is merged by entry. */
 export const TOKENS_FILE = 'tokens.yaml'
+/** The shared file of the receivers. It is merged by entry. */
 export const RECEIVERS_FILE = 'receivers.yaml'
-/** The copies that have left a server's folder, by their former paths. */
+/** The folder of the copies that have left a server's folder, by their former paths. */
 export const ASIDE_FOLDER = 'operator/replaced'
-/** Only the folder of `init --kubernetes` has it. Its format is that of the list of machines, with one server for each cluster. */
+/**
+ * The list of the clusters. Only the folder of `init --kubernetes` has it. Its format is that of the list of machines, with one server for
+ * each cluster.
+ */
 export const CLUSTERS_FILE = 'operator/clusters.yaml'
-/** The token of the first administrator. */
+/** The file with the token of the first administrator. */
 export const TOKEN_FILE = 'operator/admin.token'
-/** In the folder of `init`, and in that of a machine that was added or removed. */
+/** The file with the next steps, in the folder of `init` and in that of a machine that was added or removed. */
 export const STEPS_FILE = 'NEXT-STEPS.txt'
 
-/** Paths in a machine's folder, which are also those below /etc. */
+/** A server's own configuration, by its path in the machine's folder and below /etc. */
 export const OWN_FILE = 'windrose/windrose.yaml'
+/** The public keys of the fleet, by their path in a machine's folder and below /etc. */
 export const KEY_FILE = 'windrose/fleet.yaml'
+/** The certificates of the authorities, by their path in a machine's folder and below /etc. */
 export const CA_FILE = 'windrose/ca.crt'
 /** Where a machine has the folder `windrose` of its folder. */
 export const INSTALLED = '/etc/windrose'
@@ -32,7 +38,7 @@ export function pathOf(named: string | undefined): string | undefined {
   return file.startsWith(`${INSTALLED}/`) ? posix.relative('/etc', file) : undefined
 }
 
-/** Of a server's certificate and its key, below /etc. Empty if either is outside the folders of windrose. */
+/** The paths below /etc of a server's certificate and its key. Empty if either is outside the folders of windrose. */
 export function certificatePaths({ control }: WrittenSettings, use: 'store' | 'api'): readonly string[] {
   if (use === 'store') return ['redis/windrose.crt', 'redis/windrose.key']
   const cert = pathOf(control?.cert_file)

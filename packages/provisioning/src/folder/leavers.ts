@@ -36,6 +36,7 @@ export function readLeavers(dir: string): Filed[] {
   })
 }
 
+/** Records in its folder that a machine has left the fleet. */
 export function recordLeaver({ member, folder }: Filed, zone: string, isLost: boolean): void {
   replaceFileSync(join(folder, MEMBER_FILE), `${formatRecord(zone, [member])}lost: ${isLost}\n`)
   // Resolvers have not learnt of a server that `fleet sync` has begun to add, unless a look still finds it in a zone.

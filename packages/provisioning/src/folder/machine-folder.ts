@@ -8,7 +8,9 @@ import { OWN_FILE } from './layout.ts'
 import { AGENT_PREFIX } from './member.ts'
 import { STORE_FILE } from './store-files.ts'
 
+/** The systemd units of a machine. */
 export const Unit = { store: 'redis-server@windrose', server: 'windrose', agent: 'windrose-agent' } as const
+/** The name of one of the systemd units of a machine. */
 export type Unit = (typeof Unit)[keyof typeof Unit]
 
 /** The folder that `init` or `fleet add` wrote for one machine. */
@@ -21,6 +23,7 @@ export interface MachineFolder {
   readonly files: readonly FolderFile[]
 }
 
+/** A file of a machine's folder, and where it is installed. */
 export interface FolderFile {
   readonly source: string
   /** Below /etc. */
@@ -30,10 +33,12 @@ export interface FolderFile {
   readonly isExecutable: boolean
 }
 
+/** The path of an agent's options file below /etc. */
 export const AGENT_PATH: string = `default/${AGENT_FILE}`
+/** The most files and megabytes in a machine's folder. */
 export const FOLDER_LIMITS = { files: 10_000, megabytes: 256 } as const
 
-/** The files show the role. Throws a CommandFailure. */
+/** Reads a machine's folder. Its files show the machine's role. Throws a CommandFailure. */
 export function readMachineFolder(dir: string): MachineFolder {
   const name = identityOf(join(dir, OWN_FILE), join(dir, AGENT_FILE))
   if (name === undefined) throw notAMachine(dir)
@@ -58,7 +63,7 @@ export function identityOf(ownFile: string, agentFile: string): string | undefin
   )
 }
 
-/** The same, by their contents. */
+/** Like `identityOf`, by the contents of the two files. */
 export function identityIn({ health }: WrittenSettings, agentText: string): string | undefined {
   if (health?.name !== undefined) return String(health.name)
   const { options } = readAgentFile(agentText)
@@ -70,7 +75,7 @@ function filesOf(dir: string, top: string, unit: Unit): FolderFile[] {
   return listFiles(dir, top).map((file) => ({ ...file, unit }))
 }
 
-/** What editors, desktops, git, package managers and windrose itself leave beside files. */
+/** Whether a file is one that editors, desktops, git, package managers or windrose itself leave beside others. */
 export function isLitter(name: string): boolean {
   return LITTER.test(name)
 }

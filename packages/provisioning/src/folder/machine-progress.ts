@@ -34,7 +34,7 @@ export interface Progress {
   readonly former: NewAddresses
 }
 
-/** Throws a CommandFailure. */
+/** Reads what `fleet sync` has recorded of a machine. Throws a CommandFailure. */
 export function readProgress(folder: string): Progress {
   const file = join(folder, PROGRESS_FILE)
   try {

@@ -15,8 +15,10 @@ export interface Secrets {
   readonly privateKey: KeyObject
 }
 
+/** The start of the name of an agent's machine. */
 export const AGENT_PREFIX = 'agent-'
 
+/** The member that is the agent of a vantage. */
 export function agentAt(vantage: string): Member {
   return { kind: 'agent', vantage, name: 'agent' }
 }
@@ -26,10 +28,12 @@ export function machineOf({ kind, vantage, name }: Member): string {
   return kind === 'agent' ? AGENT_PREFIX + vantage : name
 }
 
+/** Makes the password and the signing key of a new member. */
 export function makeSecrets(): Secrets {
   return { password: randomSecret(), ...generateKeyPairSync('ed25519') }
 }
 
+/** The files with a member's password and signing key. */
 export function secretFiles(member: Member, { password, privateKey }: Secrets): NewFile[] {
   const folder = `${machineOf(member)}/windrose`
   const key = privateKey.export({ format: 'pem', type: 'pkcs8' })
@@ -39,15 +43,17 @@ export function secretFiles(member: Member, { password, privateKey }: Secrets): 
   ]
 }
 
+/** A new password or token of 256 random bits. */
 export function randomSecret(): string {
   return randomBytes(32).toString('base64url')
 }
 
-/** As Redis wants it in a rule. */
+/** The hash of a password, as Redis wants it in a rule. */
 export function hashPassword(password: string): string {
   return hash('sha256', password, 'hex')
 }
 
+/** A server as the operator has described it to `init` or `fleet add`. */
 export interface DesignedServer {
   readonly name: string
   readonly vantage: string
@@ -55,6 +61,7 @@ export interface DesignedServer {
   readonly addresses: readonly ServerAddress[]
 }
 
+/** The most sites, servers and agents that `init` takes. */
 export const INIT_LIMITS = { sites: 100, servers: 13, agents: 100 } as const
 
 /** Throws a usage error if a server's folder or host name would be that of something else. */
@@ -68,7 +75,7 @@ export function userOf(machine: string): string {
   return `windrose-${machine}`
 }
 
-/** fleet.yaml. */
+/** Formats fleet.yaml, which has the public keys of all members. */
 export function formatKeyFile(keys: FleetKeys): string {
   return `# Public keys of all servers and agents\n${formatFleetKeys(keys)}`
 }

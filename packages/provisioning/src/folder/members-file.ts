@@ -6,9 +6,10 @@ import { list, scalar } from './edits/edit-yaml.ts'
 import type { DesignedServer } from './member.ts'
 import { invalid, readLabel, readZone, withPort, withPrivate } from './read-answers.ts'
 
-/** In the folder of `init`. */
+/** The file that records the machines, in the folder of `init`. */
 export const MEMBERS_FILE = 'operator/members.yaml'
 
+/** A server as the folder records it. */
 export interface RecordedServer extends DesignedServer {
   readonly hasStore: boolean
   /** Only for a cluster, whose store has a load balancer of its own. */
@@ -26,6 +27,7 @@ export interface Members {
 
 const CHARACTERS_MAX = 65_536
 
+/** Formats the file that records the machines. */
 export function formatMembers({ zone, servers, agents }: Members & { readonly zone: string }): string {
   const lines = servers.map(({ name, vantage, addresses, hasStore, storeAddress }) => {
     const texts = list(addresses.map(({ address, port }) => withPort(address, port)))
@@ -41,7 +43,7 @@ agents: ${list(agents)}
 `
 }
 
-/** Every key at the top may be missing. Throws a CommandFailure. */
+/** Parses the file that records the machines. Every key at the top may be missing. Throws a CommandFailure. */
 export function readMembers(file: string, text: string): Members {
   try {
     if (text.length > CHARACTERS_MAX) throw new Error(`more than ${CHARACTERS_MAX} characters`)

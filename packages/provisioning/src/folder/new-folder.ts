@@ -40,6 +40,7 @@ export interface Model {
   readonly text: string
 }
 
+/** Reads a server's own file as the model for a new server. */
 export function modelIn(folder: string, server: FolderServer): Model {
   const file = join(folder, OWN_FILE)
   return { server, file, text: readTextFile(file) }
@@ -61,7 +62,7 @@ export function ownFilesOf({ server: { name }, file, text }: Model): readonly st
   return [...new Set(own.filter((one) => one !== ''))]
 }
 
-/** A new server gets the files of the first server, with what was edited there. */
+/** The folder of a new server. It gets the files of the first server, with what was edited there. */
 export async function serverFiles(fleet: Fleet, server: FolderServer, change: Change): Promise<NewFolder> {
   const { dir, zone, isTrial } = fleet
   const model = modelIn(join(dir, fleet.servers[0]!.name), fleet.servers[0]!)
@@ -104,7 +105,7 @@ export async function serverFiles(fleet: Fleet, server: FolderServer, change: Ch
   return { files, leftOut }
 }
 
-/** A new agent gets the options of the first agent, with what was edited there. */
+/** The folder of a new agent. It gets the options of the first agent, with what was edited there. */
 export function agentFiles(fleet: Fleet, agent: Member, change: Change): NewFolder {
   const {
     dir,

@@ -3,7 +3,7 @@ import { CommandFailure, printNote } from '@windrose/terminal'
 import { formatList } from '@windrose/text'
 import { MEMBERS_FILE } from './members-file.ts'
 
-/** Call it before anything else reads a fleet's folder: it then has today's format. Throws a CommandFailure. */
+/** Brings a fleet's folder to today's format. Call it before anything else reads the folder. Throws a CommandFailure. */
 export function openFolder(dir: string): void {
   const done = migrateFolder(dir)
   if ('problem' in done) throw new CommandFailure(done.problem)

@@ -20,12 +20,14 @@ export function parentRecords(design: Zone): string[] {
   ]
 }
 
+/** The A and AAAA records of the name servers, as lines of a zone file. */
 export function addressRecords(design: Zone, owner: (name: string) => string): string[] {
   return nameServers(design).flatMap(({ name, addresses }) =>
     addresses.map(({ address, family }) => `${owner(name)} IN ${family === 4 ? 'A' : 'AAAA'} ${address}`),
   )
 }
 
+/** The name servers of a zone, or examples if it has none yet. */
 export function nameServers({ servers }: Zone): readonly (DesignedServer | (typeof EXAMPLE_SERVERS)[number])[] {
   return servers.length > 0 ? servers : EXAMPLE_SERVERS
 }

@@ -37,6 +37,7 @@ export interface GivenCheck {
   readonly redirects?: 'on'
 }
 
+/** Returns the usage error for an answer that cannot be read. */
 export function invalid(what: string, value: string, expected: string): CommandFailure {
   return new CommandFailure(`invalid ${what} ${JSON.stringify(value.slice(0, 100))}: ${expected}`, ExitCode.usage)
 }
@@ -59,10 +60,12 @@ export function readLabel(what: string, text: string): string {
   throw invalid(what, text, 'expected a letter, then letters, digits and "-", at most 40 characters')
 }
 
+/** Whether a text is a valid DNS label in lower case. */
 export function isLabel(text: string): boolean {
   return /^[a-z\d](?:[a-z\d-]{0,61}[a-z\d])?$/.test(text)
 }
 
+/** Reads `NAME=ADDRESS,…` or `NAME@PLACE=ADDRESS,…`. Throws a usage error. */
 export function readSite(text: string): GivenSite {
   const [, name, place, list] = /^([^@=]+)(?:@([^=]{1,100}))?=(.+)$/.exec(text) ?? []
   if (name === undefined || list === undefined) {

@@ -14,6 +14,7 @@ import { openFolder } from './open-folder.ts'
 import { readLabel, type ServerAddress, withPort } from './read-answers.ts'
 import { ADMINISTRATOR_FILE, STORE_FILE } from './store-files.ts'
 
+/** A server that a fleet's folder lists. */
 export interface FolderServer extends DesignedServer {
   readonly kind: 'server'
   /** The URL of the store beside it. */
@@ -105,14 +106,17 @@ export function readChangeableFolder(dir: string): Fleet {
   )
 }
 
+/** Converts a server of members.yaml, and adds the URL of its store. */
 export function asFolderServer(server: RecordedServer): FolderServer {
   return { ...server, kind: 'server', store: server.hasStore ? storeUrl(server) : undefined }
 }
 
+/** Whether a member is a server, and not an agent. */
 export function isServer(member: FolderMember): member is FolderServer {
   return member.kind === 'server'
 }
 
+/** Lists the servers, and then the agents. */
 export function membersOf({ servers, agents }: Pick<Fleet, 'servers' | 'agents'>): readonly FolderMember[] {
   return [...servers, ...agents]
 }
@@ -135,6 +139,7 @@ export function certifiedZones(dir: string, servers: readonly DesignedServer[]):
   )
 }
 
+/** Lists the URLs of the stores that run beside the servers. */
 export function storesOfInit({ servers }: Fleet): readonly string[] {
   return servers.flatMap(({ store }) => store ?? [])
 }
@@ -194,6 +199,7 @@ export function readCertificate(file: string): CertifiedNames | undefined {
   }
 }
 
+/** Returns the host names and addresses that a certificate is valid for. */
 export function certifiedNames({ subjectAltName }: X509Certificate): CertifiedNames {
   const names = subjectAltName?.split(', ') ?? []
   const ofKind = (kind: string): string[] =>

@@ -22,6 +22,7 @@ export function keysIn(dir: string): FleetKeys {
   return parseKeys(file, existsSync(file) ? readTextFile(file) : '')
 }
 
+/** Reads the identities in the text of a removed-keys file. */
 export function readRemoved(text: string): readonly string[] {
   return text.split('\n').filter((line) => line !== '')
 }

@@ -26,11 +26,13 @@ export function readRecord(etc: string): SetupRecord | undefined {
   }
 }
 
+/** Replaces the setup record of this machine. */
 export function writeRecord(etc: string, record: SetupRecord): void {
   mkdirSync(dirname(recordFileIn(etc)), { recursive: true, mode: 0o700 })
   replaceFileSync(recordFileIn(etc), `${JSON.stringify(record, null, 2)}\n`, { mode: 0o600 })
 }
 
+/** Returns the path of the setup record below this /etc. */
 export function recordFileIn(etc: string): string {
   return join(etc, 'windrose', SETUP_FOLDER, 'installed.json')
 }

@@ -7,6 +7,7 @@ import type { NewFile } from './write-new-files.ts'
 
 /** Paths in a machine's folder, which are also those below /etc. */
 export const STORE_FILE = 'redis/redis-windrose.conf'
+/** The path of the file with the password of the store's administrator. */
 export const ADMINISTRATOR_FILE = 'redis/windrose-admin.password'
 
 /** The Redis user that `windrose fleet trust` logs in as. Its password never leaves the machine of its store. */
@@ -32,6 +33,7 @@ export function formatUser(member: Member, passwordHash: string, namespace = 'de
   return `user ${userOf(machineOf(member))} #${passwordHash} ${rules}`
 }
 
+/** Formats the line of redis.conf that defines the administrator. */
 export function formatAdministrator(password: string): string {
   return `user ${ADMINISTRATOR} #${hashPassword(password)} ${ADMINISTRATOR_ACL}`
 }

@@ -2,6 +2,7 @@ import { lstatSync, mkdirSync, rmSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { CommandFailure } from '@windrose/terminal'
 
+/** A file that is to be created. */
 export interface NewFile {
   /** Relative to the folder that is written. */
   readonly path: string

@@ -34,6 +34,7 @@ export interface InitAnswers {
   readonly store?: boolean | undefined
 }
 
+/** A site of a new installation, with its place and its addresses. */
 export interface DesignedSite extends SitePlace {
   readonly name: string
   readonly addresses: readonly string[]

@@ -71,10 +71,12 @@ export function isAddress({ rtype, remarks }: ExportedRecord): boolean {
   )
 }
 
+/** Whether the record stands for a provider's alias. */
 export function isAlias({ remarks }: ExportedRecord): boolean {
   return remarks.standsFor === 'alias'
 }
 
+/** Whether a host name is the apex of a zone, or below it. */
 export function isInZone(host: string, zone: string): boolean {
   return `.${host}`.endsWith(`.${zone}`)
 }

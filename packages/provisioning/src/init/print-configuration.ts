@@ -25,6 +25,7 @@ export function formatFleetFile(design: Design): string {
   return [header, ...(design.stores.length > 0 ? [formatVantages(design)] : []), formatSteering(design)].join('\n\n')
 }
 
+/** Formats the `health` section, with the vantages of all servers and agents. */
 export function formatVantages({ servers, agents }: Design): string {
   const vantages = new Set([...servers.map(({ vantage }) => vantage), ...agents])
   return `health:
@@ -32,10 +33,12 @@ export function formatVantages({ servers, agents }: Design): string {
   vantages: { ${[...vantages].map((name) => `${scalar(name)}: {}`).join(', ')} }`
 }
 
+/** Formats the `sites` section. */
 export function formatSites(sites: readonly DesignedSite[]): string {
   return `sites:\n${sites.map(formatSite).join('\n')}`
 }
 
+/** Formats a check as a YAML mapping on one line. */
 export function formatCheck({ redirects, ...check }: GivenCheck, leniency: Leniency = {}): string {
   const { statuses, takesAnyCertificate } = leniency
   const keys = [
@@ -143,11 +146,13 @@ health:
 ${stores.length > 0 ? sharing : ''}`
 }
 
+/** Formats one line of the `sites` section. */
 export function formatSite({ name, title, at, country }: DesignedSite): string {
   const titled = title === undefined ? '' : `title: ${scalar(title)}, `
   return `  ${scalar(name)}: { ${titled}at: ${formatPoint(at)}, country: ${scalar(country)} }`
 }
 
+/** Formats the zone file of a new installation. */
 export function formatZoneFile(design: Design): string {
   const servers = nameServers(design)
   const formatPart = (comment: string, records: readonly string[] = []): string =>

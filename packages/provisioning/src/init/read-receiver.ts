@@ -33,6 +33,7 @@ export function refuseMailOptions(smtp: string | undefined, sender: string | und
   if (sender !== undefined) throw usage('--mail-from needs --notify email=ADDRESS')
 }
 
+/** Whether a value of `--notify` names an email receiver. */
 export function isEmail(text: string): boolean {
   return text.startsWith('email=')
 }

@@ -16,6 +16,7 @@ import { look, type Sight, sideBySide } from '../remote/look.ts'
 import { type Files, fetchInstalled } from '../remote/transfer.ts'
 import { fetchRevision, type Revision } from '../sync/revision.ts'
 
+/** The files and the state that were copied from the machines of a fleet. */
 export interface Gathered {
   /** The first is the server that was named. */
   readonly machines: readonly Copy[]
@@ -25,6 +26,7 @@ export interface Gathered {
   readonly revision: Revision
 }
 
+/** What was copied from one machine. */
 export interface Copy {
   readonly name: string
   readonly sight: Sight

@@ -13,7 +13,7 @@ import type { Shell } from './shell.ts'
 import { quote } from './ssh-session.ts'
 import { type Files, fetchFiles, listHashes, textIn } from './transfer.ts'
 
-/** What a machine has now. Looking needs only sh, tar and `windrose status`, so a bad day does not begin with an upgrade. */
+/** What an inspection has found on a machine. It needs only sh, tar and `windrose status`, so a bad day does not begin with an upgrade. */
 export interface Sight {
   readonly shell: Shell
   /** Such as `ns1`. Undefined if the machine is not set up. */
@@ -44,6 +44,7 @@ export const RESTART_MARK = '/run/windrose-sync.restart'
 /** It exists from a change until the machine is back, so that a retry from any folder does not carry a harmful change to the next one. */
 export const BASELINE_FILE = '/run/windrose-sync.before'
 
+/** The status of a machine before a change, with which its later status is compared. */
 export interface Baseline extends Pick<StatusBody, 'problems' | 'stores' | 'agents'> {
   /** The server did not respond, so the empty lists do not mean that all was well. */
   readonly isUnknown?: boolean
@@ -55,7 +56,7 @@ export function baselineOf(status: StatusBody | undefined): Baseline {
   return { problems, stores, agents, isUnknown: status === undefined }
 }
 
-/** `paths` are further files to fetch. Rejects with a CommandFailure. */
+/** Inspects a machine. `paths` are further files to fetch. Rejects with a CommandFailure. */
 export async function look(shell: Shell, paths: readonly string[]): Promise<Sight> {
   const script = `echo $(hostname -I 2> /dev/null || true; ip -o address | tr / ' ')
 echo $(windrose --version 2> /dev/null)

@@ -27,6 +27,7 @@ export class Mark {
   }
 }
 
+/** What the remote shell has sent up to a mark. */
 export interface Reply {
   /** Undefined if ssh has ended before the mark. */
   readonly word: string | undefined

@@ -11,6 +11,7 @@ import type { Shell } from './shell.ts'
 
 /* Files travel as tar archives through the input and the output of ssh. This computer keeps them in memory. */
 
+/** A file on its way to or from a machine. */
 export interface CarriedFile {
   readonly content: Uint8Array
   readonly isExecutable?: boolean
@@ -19,6 +20,7 @@ export interface CarriedFile {
 /** By their paths, which are those below /etc unless a function says otherwise. */
 export type Files = ReadonlyMap<string, CarriedFile>
 
+/** Wraps a text as a file to send. */
 export function fileOf(text: string): CarriedFile {
   return { content: Buffer.from(text) }
 }
@@ -33,6 +35,7 @@ export function digestsOf(files: Files): Record<string, string> {
   return Object.fromEntries(files.entries().map(([path, { content }]) => [path, digestOf(content)]))
 }
 
+/** Reads the files of a machine's folder into memory. */
 export function loadFiles(files: readonly FolderFile[]): Map<string, CarriedFile> {
   return new Map(
     files.map(({ source, path, isExecutable }) => [

@@ -9,6 +9,7 @@ import { parseSettings } from '../folder/edits/edits.ts'
 import { OWN_FILE } from '../folder/layout.ts'
 import type { MachineFolder } from '../folder/machine-folder.ts'
 
+/** The advice for a server whose public address is on none of its interfaces. */
 export const BEHIND_NAT = 'Behind NAT, give "init" or "fleet add" both addresses, as in fra=192.0.2.53/10.0.0.5'
 
 /** Throws a CommandFailure if the folder of a server was made for a trial, or for a machine with other addresses. */

@@ -5,6 +5,7 @@ import { installable } from '../folder/file-content.ts'
 import { AGENT_PATH } from '../folder/machine-folder.ts'
 import type { PlannedFile } from './plan-files.ts'
 
+/** The user and the group that own a file. */
 export interface Owner {
   readonly uid: number
   readonly gid: number

@@ -16,6 +16,7 @@ export interface Places {
   readonly example: string
 }
 
+/** A file of the folder, with what `setup` will do about it. */
 export interface PlannedFile extends FolderFile {
   /** Of the file in the folder. */
   readonly digest: string

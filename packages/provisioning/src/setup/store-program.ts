@@ -13,6 +13,7 @@ export type StoreNeed = { readonly kind: 'package' } | { readonly kind: 'unit'; 
 /** The rules of an agent's user have selectors. Valkey began with version 7.2. */
 const REDIS_MIN = 7
 const DEBIAN_UNITS = ['/usr/lib', '/lib'].map((top) => `${top}/systemd/system/redis-server@.service`)
+/** The path of the unit that `setup` writes for a store where the system has none. */
 export const OWN_UNIT: string = `/etc/systemd/system/${Unit.store}.service`
 
 /** Undefined if it lacks nothing. Throws a CommandFailure if it cannot run a store. */

@@ -14,8 +14,10 @@ export async function findUser(name: string): Promise<Owner | undefined> {
 
 /** A new machine installs its updates, and holds the locks of apt meanwhile. */
 export const LOCK_SECONDS = 600
+/** The option that makes apt wait for its locks. */
 export const WAIT_FOR_APT: string = `-oDPkg::Lock::Timeout=${LOCK_SECONDS}`
 
+/** Whether a systemd unit is running. */
 export async function isActive(unit: Unit): Promise<boolean> {
   return (await run('systemctl', 'is-active', unit)).isDone
 }
@@ -39,11 +41,13 @@ export async function startUnit(unit: Unit, how: 'start' | 'restart'): Promise<v
   )
 }
 
+/** Returns a failure with the last lines of a program's output. */
 export function failure(message: string, output: string): CommandFailure {
   const lines = [...new Set(output.split('\n'))].slice(-LINES_MAX).map((line) => `\n  ${line}`)
   return new CommandFailure(`${message}:${lines.join('')}`, ExitCode.unreachable)
 }
 
+/** Runs a program to its end. It resolves even if the program fails. */
 export function run(program: string, ...args: readonly string[]): Promise<{ isDone: boolean; output: string }> {
   const options = { env: { ...process.env, DEBIAN_FRONTEND: 'noninteractive' }, maxBuffer: 2 ** 26 }
   return new Promise((resolve) => {

@@ -13,6 +13,7 @@ export interface Condition {
   readonly stores: readonly { readonly store: string; readonly up: boolean; readonly reason: string }[]
 }
 
+/** How long a machine may take to work after a change. */
 export const WAIT_MS = 60_000
 
 /**
@@ -41,6 +42,7 @@ export async function untilWorking(name: string, look: () => Promise<Condition>,
   }
 }
 
+/** Describes each store that a machine cannot use. */
 export function listLost(stores: Condition['stores']): string[] {
   return stores.flatMap(({ store, up, reason }) => (up ? [] : `cannot use the store ${store}: ${reason}`))
 }

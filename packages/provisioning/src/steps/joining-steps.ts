@@ -11,6 +11,7 @@ import { toReach } from './moving-steps.ts'
 import { namesOf, PACKAGE, type Step, step, stepFor } from './step.ts'
 import type { Work } from './work.ts'
 
+/** Returns the step that opens the firewalls of new machines. */
 export function openPorts({ isTrial, sharesNothing }: Fleet, { bare }: Work): Step[] {
   if (isTrial || bare.length === 0) return []
   const servers = bare.filter(isServer)
@@ -25,6 +26,7 @@ export function openPorts({ isTrial, sharesNothing }: Fleet, { bare }: Work): St
   return [{ ...step(lines.filter(Boolean).join('\n')), isPreparation: true }]
 }
 
+/** Returns the steps that set new machines up. */
 export function setUp(fleet: Fleet, { bare, model }: Work): Step[] {
   if (fleet.isTrial)
     return bare.map((member) => step('Start each of these in a terminal of its own:', ...trialCommands(fleet, member)))
@@ -78,6 +80,7 @@ function trialCommands(fleet: Fleet, { kind, name, vantage, store }: FolderMembe
   ]
 }
 
+/** Returns the command that starts an agent of a trial. */
 export function trialAgentCommand(vantage: string, stores: readonly string[]): string {
   const folder = `${machineOf(agentAt(vantage))}/windrose`
   return `windrose agent ${agentOptions(vantage, stores, folder)} --state-dir ${folder}/state --no-control`

@@ -6,6 +6,7 @@ import { onEach, type Step, step, stepFor } from './step.ts'
 import { restart, tell, toRestartFor } from './trust-steps.ts'
 import type { Leaving } from './work.ts'
 
+/** Returns the step that replaces the secrets of a lost machine. */
 export function replaceSecrets({ member }: Leaving): Step {
   const certificates =
     member.kind === 'server' ? ' Its certificates are valid until you run "windrose fleet renew".' : ''
@@ -15,10 +16,12 @@ export function replaceSecrets({ member }: Leaving): Step {
   )
 }
 
+/** Returns the steps that stop an agent and make the others distrust it. */
 export function retireAgent(fleet: Fleet, leaving: Leaving): Step[] {
   return [...stop(fleet, leaving, Unit.agent), ...tell(fleet, leaving)]
 }
 
+/** Returns the steps that stop a server once resolvers have forgotten it. */
 export function retireServer(fleet: Fleet, leaving: Leaving): Step[] {
   const { member, mustWait } = leaving
   const wait = step(

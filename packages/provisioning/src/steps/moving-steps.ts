@@ -10,6 +10,7 @@ import type { Work } from './work.ts'
 
 /* The steps that follow `fleet move`. */
 
+/** Returns the step that lets new addresses through the firewalls. */
 export function admitNewAddresses({ sharesNothing }: Fleet, changes: readonly AddressChange[]): Step[] {
   const addresses = [...new Set(Object.values(addressesFor(changes)))]
   if (addresses.length === 0) return []
@@ -26,6 +27,7 @@ export function moveOwn({ readdressing: { changes, machines } }: Work): Step[] {
   )
 }
 
+/** Returns the steps that give the new addresses to the machines that have not moved. */
 export function moveOthers({ readdressing: { changes, machines: all } }: Work): Step[] {
   const machines = all.filter((member) => !hasMoved(changes, member))
   const what = changes.length === 0 ? 'without a former address' : `with the new address of ${namesOfMoved(changes)}`
@@ -37,6 +39,7 @@ export function toReach({ readdressing: { changes, machines, publishers } }: Wor
   return machines.length + publishers.length === 0 ? [] : changes.map(({ member }) => member).filter(isServer)
 }
 
+/** Returns the step that puts new addresses into the pools and the records. */
 export function publishAddresses({ readdressing: { changes, publishers: machines }, lacksRevisions }: Work): Step[] {
   if (changes.length === 0) return []
   const title = `Put the new address of ${namesOfMoved(changes)} into the pools and the records.`
@@ -49,6 +52,7 @@ export function publishAddresses({ readdressing: { changes, publishers: machines
   return stepFor({ kind: 'publish addresses', machines, reason }, title)
 }
 
+/** Returns the steps that change the glue of moved servers in the parent zone. */
 export function changeGlue({ zone }: Fleet, changes: readonly AddressChange[]): Step[] {
   return changes.flatMap(({ member, outer }) => {
     if (!isServer(member)) return []

@@ -21,6 +21,7 @@ export function nameServers(fleet: Fleet, work: Work): Step[] {
   return isNeeded ? [step('Name the servers for your commands, here and in your scripts:', exportApis(fleet))] : []
 }
 
+/** Returns the step that tells the operator's commands where the servers are, and how to log in. */
 export function nameServersFirst(fleet: Fleet): Step {
   const login = `WINDROSE_CA_FILE="$PWD/operator/ca.crt" WINDROSE_TOKEN_FILE="$PWD/${TOKEN_FILE}"`
   return step(
@@ -35,6 +36,7 @@ function exportApis({ servers, sharesNothing }: Fleet): string {
   return `export WINDROSE_API="${first}"${sharesNothing ? '' : ` WINDROSE_API_FALLBACKS="${rest.join()}"`}`
 }
 
+/** Returns the steps that add joining servers to the zones, and remove leaving ones. */
 export function publish({ zone, servers, isTrial }: Fleet, work: Work): Step[] {
   const byHand = work.moves.flatMap(({ member, isJoining, zonesByHand }) => {
     const [verb, where] = isJoining ? ['Add', 'to'] : ['Remove', 'from']
@@ -59,6 +61,7 @@ export function publish({ zone, servers, isTrial }: Fleet, work: Work): Step[] {
   ]
 }
 
+/** Returns the steps that change the delegation in the parent zones. */
 export function changeParents({ zone, servers }: Fleet, moves: readonly PublishedMove[]): Step[] {
   const recordsOf = (apex: string, server: FolderServer): string[] =>
     apex === zone ? parentRecords({ zone, servers: [server] }) : [`${apex}. 300 IN NS ${server.name}.${zone}.`]
@@ -78,6 +81,7 @@ export function changeParents({ zone, servers }: Fleet, moves: readonly Publishe
   })
 }
 
+/** Returns the last step, in which the user verifies the result. */
 export function checkResult(fleet: Fleet, work: Work): Step[] {
   const { zone, servers, isTrial, sharesNothing } = fleet
   const at = (server: FolderServer): string => (server === servers[0] ? '' : ` --api https://${apiOf(server)}`)

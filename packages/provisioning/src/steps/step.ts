@@ -28,6 +28,7 @@ export type Task = { readonly machines: readonly FolderMember[] } & (
   | { readonly kind: 'publish'; readonly moves: readonly Move[]; readonly reason: string }
 )
 
+/** The file name that example commands use for the Debian package. */
 export const PACKAGE = 'windrose.deb'
 
 /** A step for the user. */
@@ -40,6 +41,7 @@ export function stepFor(task: Task, text: string, lines: readonly string[] = [])
   return task.machines.length === 0 ? [] : [{ text, lines, task }]
 }
 
+/** Lists the names of machines in a phrase. */
 export function namesOf(machines: readonly Member[]): string {
   return formatList(machines.map(machineOf), Infinity)
 }

@@ -50,6 +50,7 @@ export function tell(fleet: Fleet, telling: Telling): Step[] {
   return [...stepFor({ kind: 'tell', telling, machines }, text.join('\n'), lines), ...tellOtherStores(fleet, change)]
 }
 
+/** Returns the step that passes membership changes to the machines without a folder. */
 export function tellUnknown({ unknown, leaving, trusted }: Work): Step[] {
   const commands = [...leaving, ...trusted].flatMap(({ change, machines }) =>
     machines.length === 0 ? [] : trustCommand(change),
@@ -82,6 +83,7 @@ export function toRestartFor(tellings: readonly Telling[]): readonly FolderMembe
   return tellings.flatMap(({ change, machines }) => (change.store === undefined ? [] : machines))
 }
 
+/** Returns the steps that restart machines in turn. */
 export function restart({ isTrial }: Fleet, machines: readonly FolderMember[]): Step[] {
   if (isTrial && machines.length > 0)
     return [step('Restart the other servers and agents in turn, with the new list of stores.')]

@@ -6,6 +6,7 @@ import type { Work } from './work.ts'
 
 /* The steps that change no member: versions, stopped services, edited files and certificates. */
 
+/** Returns one step for each pair of installed and new version. */
 export function install({ installs }: Work): Step[] {
   return [...Map.groupBy(installs, ({ from, to }) => `${from} with ${to}`)].flatMap(([versions, group]) => {
     const machines = group.map(({ member }) => member)
@@ -16,14 +17,17 @@ export function install({ installs }: Work): Step[] {
   })
 }
 
+/** Returns the step that starts stopped services. */
 export function start({ stopped }: Work): Step[] {
   return stepFor({ kind: 'start', machines: stopped }, `Start the stopped services of ${namesOf(stopped)}.`)
 }
 
+/** Returns the step that checks the machines which an earlier run has changed. */
 export function confirmEarlier({ unconfirmed: machines }: Work): Step[] {
   return stepFor({ kind: 'confirm', machines }, `See that the last change has done no harm on ${namesOf(machines)}.`)
 }
 
+/** Returns the steps that send edited files to their machines. */
 export function update({ edited }: Work): Step[] {
   return edited.flatMap((update) => {
     const { member, paths, removed } = update
@@ -35,6 +39,7 @@ export function update({ edited }: Work): Step[] {
   })
 }
 
+/** Returns the steps that give the servers the merged token file. */
 export function mergeTokens({ tokens }: Work): Step[] {
   return tokens.flatMap((update) => {
     const { member, added, removed } = update
@@ -49,6 +54,7 @@ export function mergeTokens({ tokens }: Work): Step[] {
   })
 }
 
+/** Returns the step that adds the new authority to the machines that lack it. */
 export function addAuthority({ renewal: { untrusting: machines } }: Work): Step[] {
   return stepFor(
     { kind: 'add authority', machines },
@@ -56,6 +62,7 @@ export function addAuthority({ renewal: { untrusting: machines } }: Work): Step[
   )
 }
 
+/** Returns the steps that replace the certificates, and then drop the old authority. */
 export function renewCertificates({ renewal: { stores, apis, trustingOld } }: Work): Step[] {
   return [
     ...stepFor(
@@ -70,6 +77,7 @@ export function renewCertificates({ renewal: { stores, apis, trustingOld } }: Wo
   ]
 }
 
+/** The step in which the user gives the new authority to the clients of the APIs. */
 export const TELL_CLIENTS: Step = step(
   `Give ${AUTHORITY.cert} to every client of the APIs, such as pipelines, browsers and Kubernetes. It has both authorities.\n` +
     'The APIs keep their certificates until you confirm that:',

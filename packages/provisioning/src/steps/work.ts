@@ -72,6 +72,7 @@ export interface Telling {
   readonly identities?: readonly string[]
 }
 
+/** A member that leaves, and the machines that still trust it. */
 export interface Leaving extends Telling {
   readonly member: FolderMember
   readonly isLost: boolean
@@ -83,6 +84,7 @@ export interface Leaving extends Telling {
 /** The machines that need each stage of a renewal of the certificates. */
 export type Renewal = Readonly<Record<'untrusting' | 'stores' | 'apis' | 'trustingOld', readonly FolderMember[]>>
 
+/** The work of a fleet whose machines match the folder. */
 export const NO_WORK: Work = {
   model: undefined,
   bare: [],

@@ -31,6 +31,7 @@ function isHidden({ member }: Machine, serving: readonly SeenMachine[]): boolean
   return isServer(member) && member.addresses.every(({ address }) => lost.includes(address))
 }
 
+/** Whether the machine is a server, and the fleet has another one. */
 export function hasOtherServer({ servers }: Fleet, { member }: Machine): boolean {
   return isServer(member) && servers.some((one) => one !== member)
 }

@@ -18,6 +18,7 @@ import type { SeenMachine } from './survey.ts'
 
 /* What `fleet sync` does on one machine. Each action is one script, which runs to its end even if the command is killed. */
 
+/** Sends a new machine its files, and runs `windrose setup` there. */
 export async function setUpMachine(machine: SeenMachine, plan: Plan): Promise<void> {
   const filed = loadFiles(readMachineFolder(machine.folder).files)
   const shared = await fetchShared(machine, filed, plan)

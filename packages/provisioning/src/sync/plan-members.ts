@@ -16,6 +16,7 @@ import type { AskZones } from './resolvers.ts'
 import { judgeMemory, type Memory, type ZoneServers } from './resolvers.ts'
 import { isSetUp, type Machine, type SeenMachine, type Survey } from './survey.ts'
 
+/** What the user's flags allow a sync to do. */
 export interface Permits extends Choices {
   readonly allowDowngrade?: boolean
   readonly clientsTrustCa?: boolean
@@ -37,6 +38,7 @@ export interface MemberPlan {
   readonly departures: readonly Departure[]
 }
 
+/** A removed machine, and what this run does about it. */
 export interface Departure {
   readonly machine: Machine
   /** Undefined while it must go on answering. */
@@ -51,6 +53,7 @@ interface Context extends Permits {
   readonly askZones: AskZones
 }
 
+/** Decides who joins, stays and leaves in one run. */
 export async function planMembers(survey: Survey, context: Context): Promise<MemberPlan> {
   const { findings } = context
   const membership = new Membership(survey)

@@ -20,6 +20,7 @@ interface Context extends Permits {
   readonly mayRestart: (machine: Machine) => boolean
 }
 
+/** The work on running members: upgrades, restarts, edited files and renewals. */
 export interface Upkeep extends Pick<Work, 'installs' | 'stopped' | 'outdated' | 'unconfirmed' | 'edited' | 'renewal'> {
   /** How far a renewal is after these steps. */
   readonly renewalState: 'open' | 'awaits clients' | 'done'

@@ -94,6 +94,7 @@ export function keepsCertificateElsewhere(machine: SeenMachine): boolean {
   )
 }
 
+/** Returns the authorities in a machine's ca.crt. */
 export function trustedBy({ name, sight }: Pick<SeenMachine, 'name' | 'sight'>): readonly X509Certificate[] {
   return readCertificates(`/etc/${CA_FILE} on ${name}`, textIn(sight.files, CA_FILE))
 }

@@ -12,8 +12,10 @@ export interface ZoneServers {
   readonly problem?: string
 }
 
+/** Asks the DNS for the name servers of these zones. */
 export type AskZones = (apexes: readonly string[]) => Promise<readonly ZoneServers[]>
 
+/** Whether resolvers may still remember a removed server. */
 export interface Memory {
   /** Why resolvers may still ask the server, and what to do. Undefined if they have forgotten it. */
   readonly reason: string | undefined

@@ -19,6 +19,7 @@ import { changeWith } from '../remote/transfer.ts'
 
 /* `fleet sync` never applies gslb/, which may be outdated or half edited. It makes its few edits in the revision in force. */
 
+/** The revision in force on a server, with its files. */
 export interface Revision {
   readonly body: ConfigBody
   /** By their paths in a pulled folder. */
@@ -107,6 +108,7 @@ interface Publication {
   readonly reason: string
 }
 
+/** Applies a revision in which servers and agents have joined or left. */
 export function publishMoves(
   shell: Shell,
   { dir, zone }: Fleet,
@@ -130,6 +132,7 @@ export function editAddresses({ texts }: Revision, addresses: NewAddresses): Rea
   return new Map(edited.filter(([path, text]) => text !== texts.get(path)))
 }
 
+/** Applies a revision with the new addresses. */
 export function publishAddresses(shell: Shell, { dir }: Fleet, addresses: NewAddresses, reason: string): Promise<void> {
   // `fleet move` has made the same edits in gslb/.
   return publish(shell, dir, { edit: (revision) => editAddresses(revision, addresses), isInFolder: () => true, reason })

@@ -32,16 +32,19 @@ export interface Machine extends Filed, Progress {
   readonly failure?: CommandFailure | undefined
 }
 
+/** A machine that has been inspected. */
 export interface SeenMachine extends Machine {
   readonly sight: Sight
 }
 
+/** The members of a folder and its removed machines, with what was found on them. */
 export interface Survey {
   readonly fleet: Fleet
   readonly members: readonly Machine[]
   readonly leavers: readonly Machine[]
 }
 
+/** Whether the machine was reached, and windrose is set up on it. */
 export function isSetUp(machine: Machine): machine is SeenMachine {
   return machine.sight?.identity !== undefined
 }
@@ -54,6 +57,7 @@ type Visitor = (
   former: NewAddresses,
 ) => Promise<Pick<SeenMachine, 'sight' | 'offer'>>
 
+/** Returns a visitor that inspects machines over ssh. */
 export function visitBySsh(logins: Logins, offered: Package | undefined): Visitor {
   return async (hosts, forbidden, paths, former) => {
     const shell = await logins.open(hosts, forbidden, former)

@@ -21,6 +21,7 @@ export function serversWithChecks(received: Iterable<PeerEntry>, now: number): r
   return alive.length > 0 ? alive : servers
 }
 
+/** Joins the checks that these servers have published. */
 export function joinCheckLists(servers: readonly PeerEntry[]): CheckLists {
   const lists = new Map<string, TargetList>()
   const targets = new Map<string, ProbeTarget>()
@@ -36,7 +37,10 @@ export function joinCheckLists(servers: readonly PeerEntry[]): CheckLists {
   return { targets: [...targets.values()], lists: [...lists.values()] }
 }
 
-/** Of targets with one id, such a one is preferred: the id does not cover the names to ask for, and some servers may publish none. */
+/**
+ * Whether a target has the names to ask for. Of targets with one id, such a one is preferred: the id does not cover the names, and some
+ * servers may publish none.
+ */
 export function hasNames({ check }: ProbeTarget): boolean {
   return 'impliedHosts' in check
 }

@@ -9,7 +9,7 @@ export interface TargetChanges {
   readonly added: readonly ProbeTarget[]
   readonly gone: readonly string[]
   /**
-   * A check has changed, so the prober must compare all targets. An id does not cover the name and the limits of its check, and a
+   * Whether a check has changed, so the prober must compare all targets. An id does not cover the name and the limits of its check, and a
    * target with a new timing must take over the vote of its twin.
    */
   readonly isRedefined: boolean

@@ -33,6 +33,7 @@ interface AgentSetup {
   readonly log: Log
 }
 
+/** A probe agent that runs without a server. */
 export interface Agent extends Monitored {
   /** Begins to exchange entries with the stores. */
   run(): void

@@ -31,6 +31,7 @@ export function realHost(machine: Machine, threads: Pick<Host, 'compiler' | 'wha
   }
 }
 
+/** Gzip and Brotli of Node.js, which run outside the main thread. */
 export const realCompression: Compression = {
   gzip: (content, options) => promisify(gzip)(content, options ?? {}),
   // The highest quality takes eight times as long.

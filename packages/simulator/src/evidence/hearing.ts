@@ -70,10 +70,12 @@ export class Hearing {
   }
 }
 
+/** Returns the history's shared record of which servers hear each other. */
 export function hearingOf(history: History): Hearing {
   return observerOf(history, Hearing)
 }
 
+/** The faults that make a store unreliable without making it unreachable. */
 export const BAD_STORE: readonly FaultKind[] = ['slow', 'frozen', 'emptied']
 
 /** A process whose disk was full or hung takes with it what it could not save. */

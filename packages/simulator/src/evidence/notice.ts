@@ -27,6 +27,7 @@ export interface Notice extends Omit<ReceivedNotice, 'body'> {
   readonly incident: IncidentBody
 }
 
+/** One harm that a notice lists. */
 export interface NoticedHarm {
   readonly kind: 'no_address' | 'down' | 'partial'
   readonly service: string
@@ -70,6 +71,7 @@ export function namesService({ text, harms }: Notice, name: string): boolean {
   return harms.some(({ service }) => service === name) || new RegExp(`\\b${name}\\b`).test(text)
 }
 
+/** Returns the topic of a notice: its kind and its subject. */
 export function topicOf({ kind, subject }: Notice): string {
   return `${kind} ${subject}`
 }
@@ -97,6 +99,7 @@ export function ownerOf({ settings }: History, service: string, site: string): s
   return pools?.[site]?.service ?? service
 }
 
+/** Whether a service has an endpoint that is an alias. */
 export function hasAlias({ settings }: History, service: string): boolean {
   return JSON.stringify(settings.services[service] ?? '').includes('"alias"')
 }

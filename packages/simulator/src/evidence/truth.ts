@@ -101,6 +101,7 @@ export function storesOf({ network, layout }: World, member: Member): string {
   return layout.stores.flatMap((store) => (network.reachesStore(member, store) ? store.name : [])).join()
 }
 
+/** Reads the status of a server. Undefined if it does not respond. */
 export async function statusOf(world: World, server: ServerMachine): Promise<StatusBody | undefined> {
   const response = await read(world, server, 'GET /api/v1/status')
   return response?.status === 200 ? response.body : undefined
@@ -112,10 +113,12 @@ export function votersIn(world: World, { servers, agents }: StatusBody): readonl
   return membersOf(world).filter(({ name }) => (names.length > 0 ? names.includes(name) : name === servers[0]!.name))
 }
 
+/** Lists the servers and the agents of a world. */
 export function membersOf({ layout }: Pick<World, 'layout'>): readonly Member[] {
   return [...layout.servers, ...layout.agents]
 }
 
+/** Lists the sites of some members, each once. */
 export function placesOf(members: readonly Member[]): readonly string[] {
   return [...new Set(members.map(({ site }) => site))]
 }
@@ -205,6 +208,7 @@ export function returnMs(intervalMs: number): number {
 
 /** What a vantage has found reaches all servers in this time. */
 export const HEARD_MS = 15_000
+/** C8: how long a repaired pool may count as unreliable with the check of `init`. */
 export const RETURN_MS = 300_000
 /** With the interval of `init` and HEARD_MS, these take RETURN_MS. */
 const RETURN_PROBES = 57

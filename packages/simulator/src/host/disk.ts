@@ -94,6 +94,7 @@ export class Files {
   }
 }
 
+/** A copy of the files below a folder, by path. */
 export type Backup = ReadonlyMap<string, File>
 
 /** The files as a process reaches them. Writes take a moment, fail while the disk is full, and are steps at which it may die. */

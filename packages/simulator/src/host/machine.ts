@@ -84,4 +84,5 @@ export abstract class Machine {
 
 /** How long Node may take to load the program. */
 const LOADING_MS = 1000
+/** The state directory of each simulated machine. */
 export const STATE_DIR = '/var/lib/windrose'

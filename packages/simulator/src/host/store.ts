@@ -191,6 +191,7 @@ const SILENT_MS = 3000
 /** Thrown so often that a new one each time would be a large part of the work. */
 const LOST = new Error('no answer')
 
+/** Returns the URL of a simulated store. */
 export function urlOf({ name }: Member): string {
   return `redis://${name}.invalid:6379`
 }

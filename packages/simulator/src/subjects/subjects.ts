@@ -10,6 +10,7 @@ import { DAYS, LEASES, LISTS, READINGS } from './sources/sources.ts'
 import { START } from './start/start.ts'
 import { TEAM_FILES } from './teams/teams.ts'
 
+/** All subjects that a history may draw. */
 export const SUBJECTS: readonly Subject[] = [
   HEALTH,
   CLIENTS,

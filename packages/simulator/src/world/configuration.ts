@@ -9,6 +9,7 @@ import { addressAt, CONTROL_SERVER, type Layout, type Member, nameServerAddress 
 /** Clients are placed by `geo.networks`, so the smallest database will do. The simulator runs in the root of the workspace. */
 const DATABASE = resolve('geo-data/test.mmdb')
 
+/** The zone of every simulated fleet. */
 export const ZONE = 'gslb.test'
 
 /** The settings that all servers share, as in windrose.yaml. Each subject adds its own. */
@@ -34,6 +35,7 @@ export interface Settings {
   readonly tokens: Record<string, { readonly role: Grant['role']; [limit: string]: unknown }>
 }
 
+/** Returns the settings that each history begins with. */
 export function baseSettings({ sites }: Layout): Settings {
   return {
     sites: Object.fromEntries(sites.map((site, i) => [site, { at: [0, ((30 * i) % 330) - 150] }])),
@@ -47,6 +49,7 @@ export function baseSettings({ sites }: Layout): Settings {
   }
 }
 
+/** Returns the secret of the token with this name. */
 export function tokenOf(name: string): string {
   return `the-secret-token-of-${name}`
 }

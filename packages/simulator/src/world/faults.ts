@@ -2,6 +2,7 @@ import { formatSpan } from '@windrose/text'
 import type { Draw } from '../draw.ts'
 import type { Layout } from '../layout.ts'
 
+/** Something that goes wrong at a site, on a machine, or between two of them. */
 export interface Fault {
   readonly kind: FaultKind
   /** The name of a site, a machine or a store, or the address of an endpoint. */
@@ -53,6 +54,7 @@ export const FAULTS = {
   days: ['fleet', 'is off while the true time jumps'],
 } as const
 
+/** The name of a kind of fault. */
 export type FaultKind = keyof typeof FAULTS
 
 /** The kinds that any history may have. The others happen only where a history says so. */
@@ -63,6 +65,7 @@ export const COMMON_FAULTS: readonly FaultKind[] = (Object.keys(FAULTS) as Fault
 /** The faults after which a server may lack what it has written. */
 export const LOSE_DISK: readonly FaultKind[] = ['wiped', 'restored', 'full', 'hung']
 
+/** Describes a fault in words. */
 export function formatFault({ kind, at, to, skewMs }: Fault): string {
   const skew = skewMs === undefined ? '' : ` ${formatSpan(Math.abs(skewMs))} ${skewMs > 0 ? 'ahead' : 'behind'}`
   return `${at} ${FAULTS[kind][1]}${to === undefined ? '' : ` ${to}`}${skew}`

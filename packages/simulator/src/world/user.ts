@@ -20,8 +20,10 @@ import type { World } from './world.ts'
  * All that callers and judges may know of a server: its answers and its responses.
  */
 
+/** An address family. */
 export type Family = 'ipv4' | 'ipv6'
 
+/** What a client gets for a query. */
 export interface Answer {
   /** Such as NOERROR. */
   readonly rcode: string
@@ -70,6 +72,7 @@ export function askWithTtl(
   return { rcode: formatRcode(rcode), addresses: addresses.sort(), ttlSeconds: answers[0]?.ttl ?? 0 }
 }
 
+/** Formats an answer for the report of a broken promise. */
 export function formatAnswer({ rcode, addresses }: Answer): string {
   return addresses.length > 0 ? addresses.join(' ') : rcode === 'NOERROR' ? 'NODATA' : rcode
 }
@@ -84,6 +87,7 @@ function queryFor(label: string, qtype: number): Uint8Array {
   return known
 }
 
+/** A request to the control API of a simulated server. */
 export interface Request {
   readonly method: 'GET' | 'PUT' | 'POST' | 'DELETE'
   /** Below /api/v1, such as `sources`, unless it begins with a slash. */
@@ -95,6 +99,7 @@ export interface Request {
   readonly waitMs?: number
 }
 
+/** The response of a simulated server's control API. */
 export interface Response<Body = unknown> {
   readonly status: number
   readonly body: Body

@@ -30,6 +30,7 @@ export interface FormerAddresses {
   readonly lastResorts: ReadonlyMap<string, number>
 }
 
+/** The state in which no former address is served. */
 export const NO_FORMER_ADDRESSES: FormerAddresses = { kept: new Map(), lastResorts: new Map() }
 
 /**

@@ -11,7 +11,7 @@ export interface EntryKey {
   readonly until: number
 }
 
-/** The keys of this configuration alone: those of other providers in the zone file do not sign here. */
+/** The keys that a DS record may name, of this configuration alone. Those of other providers in the zone file do not sign here. */
 export function entryKeysOf(zones: ZoneSet, apex: Name, signer: ZoneSigner | undefined): readonly EntryKey[] {
   const published = signer === undefined ? [] : recordsAt(zones, apex, Rtype.DNSKEY)
   return published.flatMap(({ rdata: dnskey }) => {

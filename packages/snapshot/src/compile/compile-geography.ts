@@ -131,6 +131,7 @@ function openPlaces(files: readonly string[], mapSpecs: Configuration['geo']['ma
   }
 }
 
+/** What the status shows of an opened database. */
 export function summariseDatabase({ path, schema, metadata }: Database): DatabaseSummary {
   return {
     file: path,

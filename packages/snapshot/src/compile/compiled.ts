@@ -37,6 +37,7 @@ export interface Compiled {
   readonly start?: { readonly ownRevision: string; readonly refused?: CompileRefusal }
 }
 
+/** The signers of all signed zones, and when their keys next change. */
 export interface CompiledKeys extends Pick<Signing, 'signers'> {
   /** The folder of the keys of each signer. */
   readonly folders: readonly (string | undefined)[]
@@ -81,6 +82,7 @@ export interface Geography {
   readonly restored?: readonly string[]
 }
 
+/** A geo database as the status shows it. */
 export interface DatabaseSummary {
   /** Absolute path. */
   readonly file: string
@@ -164,7 +166,7 @@ export type CompileRequest =
   | { readonly kind: 'hashes'; readonly files: ConfigurationFiles; readonly known: OwnHashes | undefined }
 
 /**
- * A running server gives up a compilation after this time. It is long: on a machine under attack the compile thread gets little
+ * The time after which a running server gives up a compilation. It is long: on a machine under attack the compile thread gets little
  * processor time, and the reload may be what helps.
  */
 export const COMPILE_LIMIT_MS = 180_000

@@ -20,12 +20,12 @@ export interface MapFolder {
 /** The limit for all files of the folder together. */
 export const SAVED_MAPS_OCTETS_MAX: number = 128 * 1024 * 1024
 
-/** Each file in this folder is named by the `key` of a Geography. */
+/** The folder of the saved client maps. Each file in it is named by the `key` of a Geography. */
 export function mapFolder(stateDir: string, build: string): MapFolder {
   return { path: join(stateDir, 'client-maps'), build }
 }
 
-/** Undefined if the file is missing, unreadable or damaged. */
+/** Reads the saved client maps with this key. Undefined if the file is missing, unreadable or damaged. */
 export function readSavedMaps(disk: Disk, { path, build }: MapFolder, key: string): SavedMaps | undefined {
   const file = disk.readRegularFile(join(path, key), SAVED_MAPS_OCTETS_MAX)
   if ('problem' in file) return undefined

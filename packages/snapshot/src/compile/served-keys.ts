@@ -2,8 +2,8 @@ import { basename } from 'node:path'
 import type { Compiled, ConfigurationFiles } from './compiled.ts'
 
 /**
- * Has `files` compiled with the DNSSEC keys that are served, wherever a zone keeps its folder. Other keys on the disk can break a
- * zone, so they count only from a reload on, which each server guards for itself.
+ * Makes `files` compile with the DNSSEC keys that are served, wherever a zone keeps its folder. Other keys on the disk can break a zone, so
+ * they count only from a reload on, which each server guards for itself.
  */
 export function withServedKeys(
   files: ConfigurationFiles,

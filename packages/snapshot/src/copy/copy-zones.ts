@@ -83,6 +83,7 @@ interface KeptCopy {
   readonly serial?: number
 }
 
+/** Makes the copy of one zone for its secondaries, or takes the last one if nothing has changed. */
 export function copyZone(
   zone: ConfiguredZone,
   services: Configuration['services'],

@@ -10,15 +10,17 @@ export type RunTimeRecords = ReadonlyMap<string, readonly Uint8Array[]>
 /** What a copy has taken from the RunTimeRecords, as a text for each key that it asked for. */
 export type UsedRecords = ReadonlyMap<string, string>
 
-/** `name` is the key of an `_acme-challenge` name. */
+/** The key of the run-time records of an `_acme-challenge` name. `name` is the key of that name. */
 export function challengeKey(name: string): string {
   return `challenge ${name}`
 }
 
+/** The key of the run-time addresses of a service. */
 export function addressesKey({ name }: Service): string {
   return `addresses ${name}`
 }
 
+/** The challenges and addresses of a snapshot that are in no file. */
 export function runTimeRecordsOf({ services, challenges }: Pick<Snapshot, 'services' | 'challenges'>): RunTimeRecords {
   const records = new Map([...(challenges ?? [])].map(([name, values]) => [challengeKey(name), values]))
   for (const service of services) {
@@ -46,6 +48,7 @@ export function isOutdated({ used }: { readonly used: UsedRecords }, records: Ru
   return used.entries().some(([key, text]) => textOf(records.get(key)) !== text)
 }
 
+/** A text that is equal for equal sets of rdata. */
 export function textOf(rdatas: readonly Uint8Array[] = []): string {
   return rdatas.map(String).sort().join(' ')
 }

@@ -19,7 +19,7 @@ export interface KnownSerials {
   readonly isOvertaken?: boolean
 }
 
-/** By apex. */
+/** The serials of all zones, by apex. */
 export type ZoneSerials = Readonly<Record<string, KnownSerials>>
 
 /**
@@ -38,7 +38,10 @@ export function serialFor(hash: string, known: KnownSerials | undefined, now: nu
   return Math.max(Math.floor(now), greatest(others) + 1)
 }
 
-/** The hash does not depend on the order of the records. Signatures last two weeks, so a signed copy counts as new every day. */
+/**
+ * The hash of a copy's content. The hash does not depend on the order of the records. Signatures last two weeks, so a signed copy counts as
+ * new every day.
+ */
 export function hashCopy(records: Iterable<Rr>, isSigned: boolean, now: number): string {
   const lines = Array.from(records, ({ owner, rtype, ttl, rdata }) => {
     const content = rtype === Rtype.SOA ? withoutSerial(rdata) : rdata
@@ -92,7 +95,7 @@ export function readContents(body: unknown, key: string, now: number): readonly 
   return isGood ? [{ hash, serial: serial! }] : []
 }
 
-/** A serial is a time, so one far in the future is invalid: the clock would not reach it. `now` is in epoch seconds. */
+/** Whether a serial is valid. It is a time, so the clock would not reach one far in the future. `now` is in epoch seconds. */
 export function isPlausibleSerial(serial: number, now: number): boolean {
   return serial > 0 && serial < now + MONTH_SECONDS
 }

@@ -5,6 +5,7 @@ import type { PendingZones } from './pending-zones.ts'
 import type { ReloadFailure } from './reload-outcome.ts'
 import { changedAtStart } from './restart-keys.ts'
 
+/** How often the configuration and the geo databases were loaded, and how often that failed. */
 export interface ReloadCounts {
   readonly config: { readonly success: number; readonly failure: number }
   readonly geo: { readonly success: number; readonly failure: number }

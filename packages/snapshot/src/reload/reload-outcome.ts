@@ -1,8 +1,10 @@
 import type { Log } from '@windrose/system'
 import type { Problem } from '@windrose/text'
 
+/** What has caused a reload. */
 export type ReloadTrigger = 'SIGHUP' | 'api' | 'takeover' | 'learnt' | 'apply'
 
+/** When and why a reload was refused. */
 export interface ReloadFailure {
   /** Epoch milliseconds. */
   readonly at: number
@@ -10,6 +12,7 @@ export interface ReloadFailure {
   readonly problems: readonly Problem[]
 }
 
+/** The result of a reload: what has changed, or why it was refused. */
 export type ReloadOutcome =
   | {
       readonly reloaded: true

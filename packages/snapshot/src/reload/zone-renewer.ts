@@ -86,5 +86,5 @@ const SECOND_MS = 1000
 const RETRY_MS = 60_000
 const HOUR_MS = 3_600_000
 
-/** Each renewal is a compilation here and a zone transfer for every secondary. */
+/** The shortest time between two renewals of the copies. Each is a compilation here, and a zone transfer for every secondary. */
 export const COPIES_REST_MS = 5000

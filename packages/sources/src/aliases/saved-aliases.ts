@@ -10,6 +10,7 @@ interface StoredAlias {
   readonly resolvedAt: number
 }
 
+/** The addresses of aliases from before a restart, and their file. */
 export interface RestoredAliases {
   readonly file: StateFile
   readonly addresses: SavedAliases

@@ -4,13 +4,14 @@ import { isSiteReport, latestReport } from './lists/site-report.ts'
 import { listKey, type SourceList } from './lists/source-list.ts'
 import type { SourceRegistry } from './lists/source-registry.ts'
 
+/** Why a source cannot be read, or its list was refused. */
 export interface SourceFailure {
   readonly reason: string
   /** The caller that has sent it; empty if windrose reads the source itself. */
   readonly author: string
-  /** This server has never read the source, and another one reads it. That is no problem. */
+  /** Whether this server has never read the source, and another one reads it. That is no problem. */
   readonly isSpare: boolean
-  /** It concerns single addresses, and the rest of the list was taken. */
+  /** Whether it concerns single addresses, and the rest of the list was taken. */
   readonly isPartial: boolean
   /** It is a failure only if it lasts for so long. */
   readonly afterMs: number
@@ -81,7 +82,7 @@ export class SourceFailures {
   }
 }
 
-/** `source asg of web/fra`, from the key of a list. */
+/** Names a source by the key of its list: `source asg of web/fra`. */
 export function formatSource(key: string): string {
   const { service, site, endpoint: source } = parseEndpointId(key)
   if (!isSiteReport(service)) return `source ${source} of ${service}/${site}`

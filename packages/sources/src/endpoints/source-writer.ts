@@ -52,7 +52,7 @@ export interface Listing {
   readonly isDeclared?: boolean
   /** See `SourceList.isInitial`. */
   readonly isInitial?: boolean
-  /** It comes from a server that knows nothing of its fleet, and loses against any list that the fleet has. */
+  /** Whether it comes from a server that knows nothing of its fleet, and loses against any list that the fleet has. */
   readonly isTentative?: boolean
   /** The endpoints go after this time, unless they are listed again. */
   readonly forMs?: number | undefined

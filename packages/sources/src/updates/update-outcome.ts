@@ -6,23 +6,24 @@ export interface UpdateRefusal {
   readonly rcode: number
   readonly infoCode: InfoCode
   readonly reason: string
-  /** The message may be a replay. Its TSIG record gets the error BADTIME (RFC 8945 5.2.3). */
+  /** Whether the message may be a replay. Its TSIG record gets the error BADTIME (RFC 8945 5.2.3). */
   readonly isOutdated?: true
 }
 
-/** Undefined if the update was applied. */
+/** Why an update was refused; undefined if it was applied. */
 export type UpdateOutcome = UpdateRefusal | undefined
 
+/** Makes the refusal of an update. */
 export function refusal(rcode: number, reason: string, infoCode: InfoCode = InfoCode.OTHER): UpdateRefusal {
   return { rcode, infoCode, reason }
 }
 
-/** For something that the key may not do. */
+/** The refusal of something that the key may not do. */
 export function prohibited(reason: string): UpdateRefusal {
   return refusal(Rcode.REFUSED, reason, InfoCode.PROHIBITED)
 }
 
-/** For a message that was signed before the last change of what it would change. */
+/** The refusal of a message that was signed before the last change of what it would change. */
 export const OUTDATED: UpdateRefusal = {
   ...refusal(Rcode.NOTAUTH, "the message was signed before a later update: check the client's clock and send it again"),
   isOutdated: true,

@@ -93,7 +93,7 @@ export function watchLosses(): (living: Iterable<string>, livedMs: number) => bo
 const DAY_MS = 86_400_000
 /** A server that lags by a few changes can still take their serials. */
 const KEPT_MAX = 8
-/** Longer than a server needs to restart, to catch up, or to notice a wrong clock. */
+/** For how long a serial may stay overtaken. That is longer than a server needs to restart, to catch up, or to notice a wrong clock. */
 export const PATIENCE_MS = 10_000
 
 function keyOf({ hash, serial }: NumberedContent): string {

@@ -11,7 +11,7 @@ import { variantKey } from './variants.ts'
 /** What is appended to the answers of a spread. */
 export interface Appendix {
   readonly byClient: boolean
-  /** By variant: it gets one answer of each of these. */
+  /** By variant of the base: the spreads from each of which it gets one answer. */
   readonly wanted: readonly (readonly Spread[])[]
   /** Appends one of those answers. */
   readonly join: (variant: Variant, more: Variant) => Variant
@@ -31,8 +31,8 @@ export function append(base: Spread, { byClient, wanted, join, madeOf }: Appendi
 }
 
 /**
- * A bucket gets what it has in each spread, so its addresses change only if they change there. If that gives too many
- * combinations, the buckets of a variant form a few lanes, and each lane gets what one bucket has.
+ * Appends to answers that are picked by client. A bucket gets what it has in each spread, so its addresses change only if they change
+ * there. If that gives too many combinations, the buckets of a variant form a few lanes, and each lane gets what one bucket has.
  */
 function appendByClient(base: Spread, wanted: Appendix['wanted'], join: Appendix['join']): Spread {
   const next = wanted.map(([spread]) => spread)
@@ -70,13 +70,13 @@ function appendByClient(base: Spread, wanted: Appendix['wanted'], join: Appendix
   return appendByClient({ variants, buckets: packBuckets(buckets, variants.length) }, rests, join)
 }
 
-/** A power of two. Many rows need few lanes each to reach all that is appended. */
+/** The number of lanes for so many rows, a power of two. Many rows need few lanes each to reach all that is appended. */
 function countLanes(rows: number): number {
   const most = 1 << (31 - Math.clz32(Math.max(1, COMBINATIONS_MAX / rows)))
   return rows > FEW ? Math.min(most, 4) : most
 }
 
-/** Different rows may have led to the same answer. */
+/** Merges equal variants, because different rows may have led to the same answer. */
 function mergeBuckets(spread: Spread): Spread {
   const positions = new Map<string, number>()
   const numbers = spread.variants.map((variant) => {
@@ -88,5 +88,5 @@ function mergeBuckets(spread: Spread): Spread {
   return { variants: mergeVariants(spread.variants), buckets: packBuckets(merged, positions.size) }
 }
 
-/** Enough for every order of three addresses with each of 4,096 others. */
+/** The most combined answers. That is enough for every order of three addresses with each of 4,096 others. */
 const COMBINATIONS_MAX = 32_768

@@ -17,7 +17,7 @@ export interface Choice extends Members {
 
 /** What one tier serves on a given basis. */
 export interface Members {
-  /** In the order of the file. */
+  /** Its endpoints, in the order of the file. */
   readonly endpoints: readonly Endpoint[]
   readonly nested: readonly NestedDecision[]
 }
@@ -58,7 +58,7 @@ export function chooseEndpoints(tiers: readonly Tier[]): Choice {
   return best
 }
 
-/** Whether `on_all_down` applies. */
+/** Whether a choice has only dead endpoints, so that `on_all_down` applies. */
 export function hasOnlyDead({ basis, pending = basis }: Choice): boolean {
   return isAllDown(pending)
 }
@@ -87,11 +87,11 @@ export function serveUp(tier: Tier): Members | undefined {
 /** What a pool serves on one basis; nothing if the basis does not apply to the pool. */
 interface Level {
   readonly basis: Basis
-  /** It has the pools that manual failback holds. */
+  /** Set if this level has the pools that manual failback holds. */
   readonly isHeld?: true
-  /** It has the endpoints that only a team has drained. */
+  /** Set if this level has the endpoints that only a team has drained. */
   readonly isByTeam?: true
-  /** A nested service does not serve here, because its basis does not tell whether its endpoints are passive. */
+  /** Set if no nested service serves at this level, because its basis does not tell whether its endpoints are passive. */
   readonly isOwn?: true
   readonly serve: (state: PoolState) => readonly Endpoint[]
 }
@@ -108,7 +108,7 @@ export function chooseLevel(choice: Choice, level: number): Choice {
   return { ...choice, level, basis: LEVELS[level]?.basis ?? 'none' }
 }
 
-/** Undefined if the basis does not apply. */
+/** What a tier serves at one level; undefined if its basis does not apply. */
 function serveLevel(level: Level, tier: Tier): Members | undefined {
   // For a single pool this must stay the same list object: answers are cached by it.
   const endpoints = tier.length === 1 ? level.serve(tier[0]!) : tier.flatMap(level.serve)
@@ -120,8 +120,8 @@ function serveLevel(level: Level, tier: Tier): Members | undefined {
 }
 
 /**
- * The basis `drained` tells neither whose drain it is nor how healthy the endpoints are, so the level has to match too. Holds are
- * the exception: they order only the pools of their own service.
+ * Whether the decision of a nested service belongs to this level. The basis `drained` tells neither whose drain it is nor how healthy the
+ * endpoints are, so the level has to match too. Holds are the exception: they order only the pools of their own service.
  */
 function servesNested(level: Level, decision: Decision): boolean {
   if (decision.basis !== level.basis || level.isOwn) return false

@@ -27,7 +27,7 @@ export function claimBuckets(contenders: readonly Contender[]): Uint32Array {
 interface Claims {
   readonly owners: Uint32Array
   readonly times: Float64Array
-  /** Its round, or 0. Most claims come too late, and this table tells so from the processor's cache. */
+  /** The round of the claim, or 0. Most claims come too late, and this table tells so from the processor's cache. */
   readonly claimedIn: Uint8Array
 }
 
@@ -54,6 +54,6 @@ function claim({ owners, times, claimedIn }: Claims, contender: Contender, round
   return taken
 }
 
-/** What `claimedIn` can hold. A bucket is still free by then with a probability of 10^-55. */
+/** The most rounds, which is what `claimedIn` can hold. A bucket is still free by then with a probability of 10^-55. */
 const ROUNDS_MAX = 255
 const { ceil, imul } = Math

@@ -5,7 +5,7 @@ import { tieBreakHash } from '../policies/tie-break.ts'
 /** Number of buckets that clients are hashed into when answers are picked by client. A power of two. */
 export const BUCKETS = 4096
 
-/** For large pools, each bucket is split into 64. Fine bucket `f` is a part of bucket `f >> 6`. */
+/** The number of fine buckets. For large pools, each bucket is split into 64. Fine bucket `f` is a part of bucket `f >> 6`. */
 export const FINE_BUCKETS = 262_144
 
 /** Seed of a service's client hash: clients that share a bucket in one service are spread over buckets in another. */

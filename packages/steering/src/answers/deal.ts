@@ -59,7 +59,7 @@ interface Deck<Item> {
   used: number
 }
 
-/** The last item takes what rounding has left. */
+/** How much of the item that is being dealt is left. The last item takes what rounding has left. */
 function leftOnTop({ items, total, top, used }: Deck<Shared>): number {
   return top === items.length - 1 ? Number.POSITIVE_INFINITY : items[top]!.share * total - used
 }

@@ -11,7 +11,7 @@ import { answerSize, targetKey, variantKey } from './variants.ts'
 /** Answers with their shares, and the answer that each bucket of clients gets. */
 export interface Spread {
   readonly variants: readonly Variant[]
-  /** Undefined with fewer than two variants. */
+  /** The variant of each bucket; undefined with fewer than two variants. */
   readonly buckets: BucketTable | undefined
 }
 
@@ -47,19 +47,19 @@ export function fillBuckets(
   return spread(laneLists(contest, { size, count, lanes: Math.max(1, lanes) }))
 }
 
-/** Buckets with the same key have the same answer. */
+/** The answer of each bucket. Buckets with the same key have the same answer. */
 interface Lists {
-  /** By bucket. */
+  /** The key of each bucket. */
   readonly keys: Uint32Array
   readonly answerOf: (key: number, bucket: number) => Omit<Variant, 'share'>
 }
 
-/** One lane per bucket: every bucket is ranked completely. */
+/** The lane count that stands for one lane per bucket: every bucket is ranked completely. */
 const WHOLE = 0
 
 /**
- * WHOLE if all rankings of `answers` out of so many targets are FEW. Otherwise a power of two that leaves
- * FEW answers, or one for each target; most configuration changes do not change it.
+ * The number of lanes into which the buckets are divided. WHOLE if all rankings of `answers` out of so many targets are FEW. Otherwise a
+ * power of two that leaves FEW answers, or one for each target; most configuration changes do not change it.
  */
 function countLanes(targets: number, answers: number): number {
   let rankings = 1
@@ -70,7 +70,10 @@ function countLanes(targets: number, answers: number): number {
   return lanes
 }
 
-/** There are at most 8 targets, otherwise the rankings would not be few: so a list is a number with one digit for each position. */
+/**
+ * Ranks all targets for every bucket. There are at most 8 targets, otherwise the rankings would not be few: so a list is a number with one
+ * digit for each position.
+ */
 function wholeLists(contest: Contest, size: number): Lists {
   const { targets } = contest
   const rank = ranking(contest)
@@ -82,7 +85,7 @@ function wholeLists(contest: Contest, size: number): Lists {
 }
 
 interface Lanes {
-  /** Of an answer. */
+  /** The number of endpoints in an answer. */
   readonly size: number
   /** The number of candidates. */
   readonly count: number

@@ -17,8 +17,8 @@ export interface Filled {
 }
 
 /**
- * If the serving tier has fewer addresses than `minAnswers`, every answer is filled up from the next tiers that are up, in order.
- * A tier that has more than are missing shares them out by the policy's draw.
+ * Fills short answers up. If the serving tier has fewer addresses than `minAnswers`, every answer is filled up from the next tiers that are
+ * up, in order. A tier that has more than are missing shares them out by the policy's draw.
  *
  * Added addresses come last, because most clients try the first address first. Names (CNAME targets) stand alone: they are not
  * added, and nothing is added to them. An answer that is meant to have no address stays empty.

@@ -6,7 +6,7 @@ import { variantKey } from './variants.ts'
 
 /** One of several sources of answers. */
 export interface MixPart {
-  /** Above 0; the shares of all parts sum to 1. */
+  /** Its share of the answers, above 0. The shares of all parts sum to 1. */
   readonly share: number
   readonly spread: Spread
 }
@@ -95,7 +95,7 @@ export function numberBuckets({ variants, buckets }: Spread): BucketTable {
   return numbers
 }
 
-/** Counts the fine buckets out. Those of one variant are in neighbouring buckets, which `isMoved` splits evenly. */
+/** Gives each variant its share of the fine buckets. Those of one variant are in neighbouring buckets, which `isMoved` splits evenly. */
 function numberFineBuckets(variants: readonly Variant[]): BucketTable {
   const numbers = new Uint32Array(FINE_BUCKETS)
   const parts = FINE_BUCKETS / BUCKETS

@@ -15,11 +15,14 @@ type Shares = ReadonlyMap<number, number>
  */
 export interface Outcome {
   readonly shares: Shares
-  /** Only if clients of different buckets are sent to different groups. The table has a position in `splits` for each bucket. */
+  /**
+   * The shares of each bucket, only if clients of different buckets are sent to different groups. The table has a position in `splits` for
+   * each bucket.
+   */
   readonly buckets: { readonly table: Int32Array; readonly splits: readonly Shares[] } | undefined
 }
 
-/** `groupOf` returns NOBODY for an endpoint that adds no address to an answer. */
+/** Where a decision sends its clients. `groupOf` returns NOBODY for an endpoint that adds no address to an answer. */
 export function outcomeOf({ variants, buckets }: Decision, groupOf: (endpoint: Endpoint) => number): Outcome {
   if (variants.length === 0) return { shares: splitAnswer([], groupOf), buckets: undefined }
   const splits: Shares[] = []
@@ -49,7 +52,7 @@ export function outcomeOfVariant({ endpoints, turn }: Variant, groupOf: (endpoin
   return { shares: splitAnswer(turn?.circle.endpoints ?? endpoints, groupOf), buckets: undefined }
 }
 
-/** The groups are sorted, so that the order of the addresses changes nothing. */
+/** The share of each group in one answer. The groups are sorted, so that the order of the addresses changes nothing. */
 function splitAnswer(endpoints: readonly Endpoint[], groupOf: (endpoint: Endpoint) => number): Shares {
   const groups = endpoints.map((endpoint) => groupOf(endpoint)).filter((group) => group !== NOBODY)
   if (groups.every((group) => group === groups[0])) return new Map([[groups[0] ?? NOBODY, 1]])
@@ -62,7 +65,7 @@ function splitAnswer(endpoints: readonly Endpoint[], groupOf: (endpoint: Endpoin
 export interface Move {
   readonly from: number
   readonly to: number
-  /** Of all clients of the decision, 0 to 1. The shares of all moves sum to 1. */
+  /** Their share of all clients of the decision, 0 to 1. The shares of all moves sum to 1. */
   readonly share: number
 }
 

@@ -14,8 +14,8 @@ interface Spreading {
 }
 
 /**
- * Caches the latest answers of each pool: most decisions end there, and making these answers takes most of their time. While
- * endpoints come back, each decision needs several sets of answers.
+ * Memoizes the latest answers of each pool: most decisions end there, and making these answers takes most of their time. While endpoints
+ * come back, each decision needs several sets of answers.
  */
 export function rememberedSpread(asked: Spreading, make: () => Spread): Spread {
   const { candidates } = asked
@@ -27,7 +27,10 @@ export function rememberedSpread(asked: Spreading, make: () => Spread): Spread {
   return spread
 }
 
-/** The whole pool, and what is left of it without the endpoints that are down and those in two steps of their return. */
+/**
+ * How many sets of answers are kept for a pool: the whole pool, and what is left of it without the endpoints that are down and those in two
+ * steps of their return.
+ */
 const SETS = 4
 
 type Remembered = Spreading & { readonly spread: Spread }
@@ -43,8 +46,8 @@ function isSame(known: Spreading, asked: Spreading): boolean {
 }
 
 /**
- * `fillBuckets` with a cache for each service. Ranking all buckets takes a thousand times as long as the rest of a decision, and
- * after a change of health most client classes are served by the same few sets of endpoints.
+ * Memoizes `fillBuckets` for each service. Ranking all buckets takes a thousand times as long as the rest of a decision, and after a change
+ * of health most client classes are served by the same few sets of endpoints.
  */
 export function rememberedBuckets(
   service: Service,
@@ -72,8 +75,8 @@ function isFine({ buckets }: Spread): boolean {
 }
 
 /**
- * `make`, with a cache of the last mix of these parts. While an endpoint returns to a large pool, mixing takes milliseconds, and
- * all classes of clients of the pool need the same mix.
+ * Memoizes the last mix of these parts. While an endpoint returns to a large pool, mixing takes milliseconds, and all classes of clients of
+ * the pool need the same mix.
  */
 export function rememberedMix(parts: readonly MixPart[], make: () => Spread): Spread {
   const key = parts[0]!.spread.variants
@@ -91,7 +94,7 @@ export function rememberedMix(parts: readonly MixPart[], make: () => Spread): Sp
 
 const mixes = new WeakMap<Spread['variants'], { readonly parts: readonly MixPart[]; readonly spread: Spread }>()
 
-/** `make`, with a cache of the last tables of fine buckets that were made of these inputs. Each takes tens of milliseconds. */
+/** Memoizes the last tables of fine buckets that were made of these inputs. Each takes tens of milliseconds. */
 export function rememberedAppendix(inputs: readonly [object, ...unknown[]], make: () => Spread): Spread {
   const known = appendices.get(inputs[0]) ?? []
   const same = known.find((one) => one.inputs.length === inputs.length && one.inputs.every((it, i) => it === inputs[i]))
@@ -108,10 +111,10 @@ function contestKey(endpoints: readonly Endpoint[]): string {
   return endpoints.map(({ index, weight }) => `${index}*${weight}`).join()
 }
 
-/** By service object: a new configuration has new ones. */
+/** The memoized spreads, by service object: a new configuration has new ones. */
 const bucketSpreads = new WeakMap<Service, Map<string, Spread>>()
 
-/** 4 KiB each. */
+/** The most spreads that are kept for a service. Each takes 4 KiB. */
 const SPREADS_MAX = 64
-/** Tables of fine buckets take up to 512 KiB each. This many serve both families. */
+/** The most tables of fine buckets that are kept for a pool. Each takes up to 512 KiB, and this many serve both families. */
 const FINE_PER_POOL = 2 * SETS

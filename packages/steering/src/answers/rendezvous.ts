@@ -90,6 +90,6 @@ function rowHash({ seed, second }: Contender, row: number): number {
   return mixHash(second ^ mixHash(seed + imul(row, GOLDEN))) >>> 0
 }
 
-/** 2^32 divided by the golden ratio: neighbouring rows are far apart. */
+/** The step between the hashes of two rows: 2^32 divided by the golden ratio, so that neighbouring rows are far apart. */
 const GOLDEN = 0x9e3779b9
 const { imul } = Math

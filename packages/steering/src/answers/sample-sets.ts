@@ -38,8 +38,8 @@ interface Line {
 }
 
 /**
- * The heaviest position is certain to be drawn as long as `size left * weight` reaches the weight left. The other lengths are
- * `size left * weight / weight left`, multiplied by the weight left.
+ * Lays the positions out on the line. The heaviest position is certain to be drawn as long as `size left * weight` reaches the weight left.
+ * The other lengths are `size left * weight / weight left`, multiplied by the weight left.
  */
 function layOut(weights: readonly number[], size: number): Line {
   const heaviestFirst = weights.map((_, position) => position).sort((a, b) => weights[b]! - weights[a]!)

@@ -116,7 +116,7 @@ function rankOf(bucket: number): number {
   return Math.imul(bucket, RANK_STEP) & (BUCKETS - 1)
 }
 
-/** Odd, so that all ranks occur; near to BUCKETS divided by the golden ratio. */
+/** The step of the permutation. It is odd, so that all ranks occur, and near to BUCKETS divided by the golden ratio. */
 const RANK_STEP = 2531
 
 /**

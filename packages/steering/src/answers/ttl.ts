@@ -19,8 +19,8 @@ export interface Lifetime {
 }
 
 /**
- * The TTL is the time until the decision could first change, within the service's bounds. (An idea of gdnsd: a verdict limits how
- * long answers based on it may be cached.)
+ * Computes the TTL of a decision. The TTL is the time until the decision could first change, within the service's bounds. (An idea of
+ * gdnsd: a verdict limits how long answers based on it may be cached.)
  *
  * So unless the bounds raise the TTL, no new verdict changes the decision before the TTL ends. The TTL also ends before
  * `validUntil`, when the end of an override could change it. `pools` are the ones that were consulted.
@@ -111,6 +111,7 @@ export function listWithIpv6(
   return [...all, ...ipv6.map((state) => ({ state, byChecks: state.candidates }))]
 }
 
+/** The lifetime of two decisions together: the shorter TTL, and the earlier end. */
 export function shorterLifetime(one: Lifetime, other: Lifetime): Lifetime {
   const { ttl, stability, first } = one.ttl <= other.ttl ? one : other
   return { ttl, stability, first, validUntil: Math.min(one.validUntil, other.validUntil) }

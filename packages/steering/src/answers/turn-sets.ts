@@ -56,7 +56,7 @@ function takeTurns(sets: readonly SampledSet[], chances: readonly number[]): rea
   return turned
 }
 
-/** -1 if no stay has anything due. */
+/** The stay with the earliest deadline; -1 if no stay has anything due. */
 function mostUrgent(stays: readonly Stay[]): number {
   let found = -1
   for (let tooth = 0; tooth < stays.length; tooth++) {

@@ -56,7 +56,10 @@ export function buildVariants(endpoints: readonly Endpoint[], answers: number): 
   return deal(hands).map(({ items, share }) => ({ endpoints: items.map(({ endpoint }) => endpoint), share }))
 }
 
-/** Most pools are small and have equal weights. Their sets depend only on their size, which a source changes all the time. */
+/**
+ * Memoizes `turnSets` for small pools with equal weights, which most pools are. Their sets depend only on their size, which a source
+ * changes all the time.
+ */
 function rememberedSets(weights: readonly number[], size: number): readonly SampledSet[] {
   const isSmall = size <= REMEMBERED_SIZE_MAX && weights.length <= FEW
   if (!isSmall || weights.some((weight) => weight !== weights[0])) return turnSets(weights, size)
@@ -66,7 +69,7 @@ function rememberedSets(weights: readonly number[], size: number): readonly Samp
   return sets
 }
 
-/** Together these take about a megabyte. */
+/** The largest answer whose sets are memoized. Together these take about a megabyte. */
 const REMEMBERED_SIZE_MAX = 8
 const REMEMBERED_MAX = 128
 const evenSets = new Map<string, readonly SampledSet[]>()
@@ -93,12 +96,12 @@ export function mergeTargets(endpoints: readonly Endpoint[]): readonly Target[] 
   return [...byOctets.values()]
 }
 
-/** Equal for endpoints that have the same address or name. Aliases are all different: each site can have other addresses. */
+/** A key that is equal for endpoints that have the same address or name. Aliases are all different: each site can have other addresses. */
 export function targetKey({ id, kind, target, isAlias }: Endpoint): string {
   return isAlias === true ? id : `${kind} ${String.fromCharCode(...target)}`
 }
 
-/** Equal for variants that give the same answer to clients of the same site. */
+/** A key that is equal for variants that give the same answer to clients of the same site. */
 export function variantKey({ endpoints, turn, from }: Omit<Variant, 'share'>): string {
   if (turn !== undefined) return `${from ?? ''}:${endpoints[0]!.index} of ${turn.circle.hash}`
   return `${from ?? ''}:${endpoints.map(({ index }) => index).join()}`

@@ -51,7 +51,10 @@ function levelsOf(tiers: readonly Tier[], ipv6: readonly PoolState[]): ReadonlyM
   )
 }
 
-/** Addresses that are new, have never been up or are on standby do not count: their site is as good as without them. */
+/**
+ * Whether a pool counts as having no addresses of its family. Those that are new, have never been up or are on standby do not count: their
+ * site is as good as without them.
+ */
 export function isAbsent({ candidates, inService, nested }: PoolState): boolean {
   if (nested !== undefined) return ['unknown', 'never-up', 'standby'].includes(nested.decision.basis)
   const unseen = inService.unknown.length + countNeverUp(inService)

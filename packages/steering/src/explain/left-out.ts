@@ -165,7 +165,10 @@ class Reasons {
     return isStandby ? { ...health, reason: `on standby, ${health.reason}` } : health
   }
 
-  /** Each endpoint of a pool asks the same lists, and a pool may have thousands. */
+  /**
+   * Whether a list has an endpoint. It makes a set of each list, because each endpoint of a pool asks the same lists, and a pool may have
+   * thousands.
+   */
   #isIn(list: readonly Endpoint[], endpoint: Endpoint): boolean {
     return this.#sets.getOrInsertComputed(list, () => new Set(list)).has(endpoint)
   }

@@ -19,7 +19,7 @@ import type { ThinPools } from '../pools/thin-pools.ts'
 import type { Endpoint, Family, Pool, Service } from '../service.ts'
 import { listLabels, listTexts } from './trace-text.ts'
 
-/** Which pools have endpoints of the family, in the order of the file. */
+/** The lines of the trace on which pools have endpoints of the family, in the order of the file. */
 export function traceCandidates(service: Service, family: Family): readonly TraceLine[] {
   if (service.pools.length === 0) return [{ stage: 'candidates', text: 'the service has no pool' }]
   return service.pools.flatMap((pool): TraceLine | TraceLine[] => {
@@ -64,7 +64,7 @@ export function traceNested(
   })
 }
 
-/** How many endpoints of each pool are up, and which were dropped for which reason. */
+/** The lines of the trace on how many endpoints of each pool are up, and which were dropped for which reason. */
 export function traceEligible(pools: readonly PoolState[], view: number, health: HealthTable): readonly TraceLine[] {
   if (pools.length === 0) return [{ stage: 'eligible', text: 'no endpoint' }]
   return pools.flatMap((state): TraceLine[] => {
@@ -92,7 +92,7 @@ export function traceEligible(pools: readonly PoolState[], view: number, health:
   })
 }
 
-/** Endpoints with weight 0 in the file. */
+/** The lines of the trace on endpoints with weight 0 in the file. */
 export function traceWeightless(pools: readonly Pool[], family: Family): readonly TraceLine[] {
   return pools.flatMap((pool) => {
     const endpoints = pool.endpoints.filter((e) => servesFamily(e, family) && e.weight <= 0)
@@ -155,11 +155,12 @@ const WORDS: Readonly<Record<Verdict, string>> = {
   [Verdict.flapping]: 'flapping',
 }
 
+/** Lists the sites of pools in one line. */
 export function listSites(pools: readonly PoolState[]): string {
   return listTexts(pools.map(({ pool }) => pool.siteName))
 }
 
-/** Which pools count as failed for the policy, and why. */
+/** The lines of the trace on which pools count as failed for the policy, and why. */
 export function tracePanic({ pools, thin }: PanicFindings, panic: number): readonly TraceLine[] {
   const fates = new Map(thin.flatMap(({ states, share }) => states.map(({ position }) => [position, keeping(share)])))
   const failed = pools.filter((state) => state.condition !== 'ok' || fates.has(state.position))

@@ -6,6 +6,7 @@ export function listTexts(texts: readonly string[]): string {
   return formatFirst(texts, LISTED)
 }
 
+/** Lists the labels of endpoints in one line. */
 export function listLabels(endpoints: readonly Endpoint[]): string {
   return listTexts(endpoints.map((endpoint) => endpoint.label))
 }

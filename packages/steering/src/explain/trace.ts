@@ -35,13 +35,13 @@ export interface SteeringQuestion extends Pick<PoolQuestion, 'carrying'> {
   readonly family: Family
   readonly client: ClientClass
   readonly health: HealthTable
-  /** Left out if no site is full. */
+  /** The shares of full sites; left out if no site is full. */
   readonly shares: SiteShares | undefined
-  /** Decides for clients that still wait for endpoints whose ramp is at most this percentage. */
+  /** The percentage of a ramp up to which an endpoint counts as not yet back: the decision is for the clients that still wait for it. */
   readonly ramped: number
 }
 
-/** The results of the stages. */
+/** What each stage of a decision has found. The answers and the trace are both made from it. */
 export interface Findings {
   readonly pools: readonly PoolState[]
   readonly plan: Tiers
@@ -261,7 +261,10 @@ function traceAnswers(service: Service, { choice, outcome, filled }: Findings): 
   return [{ stage: 'answers', text: `${size}${of}${why}: ${listTexts(shares)}${added}` }, ...traceShuffle(variants)]
 }
 
-/** Only if the order of the addresses says something: resolvers do not keep it. */
+/**
+ * The lines of the trace on resolvers that shuffle. There are some only if the order of the addresses matters, because resolvers do not
+ * keep it.
+ */
 function traceShuffle(variants: readonly Variant[]): TraceLine[] {
   const asFirst = new Map<number | undefined, number>()
   for (const { endpoints, share } of variants) {
@@ -275,7 +278,7 @@ function traceShuffle(variants: readonly Variant[]): TraceLine[] {
   return [{ stage: 'answers', text: `resolvers may shuffle an answer; clients then use ${listTexts(parts)}` }]
 }
 
-/** Tables of buckets miss a share by less than this part of it. */
+/** The relative difference from which a share is mentioned. Tables of buckets miss a share by less. */
 const NOTICEABLE = 0.1
 
 function formatAnswer(variant: Variant): string {

@@ -5,54 +5,54 @@
 export type EndpointHealth = Up | Down | Passive | Unknown
 
 interface Common {
-  /** An override made the state, whatever the checks say. Such an endpoint has no other marks, and forced down is never served. */
+  /** Whether an override made the state, whatever the checks say. Such an endpoint has no other marks, and forced down is never served. */
   readonly isForced: boolean
   readonly drain: Drain | undefined
   /** Seconds before checks can change the state; Infinity if they never can. It bounds the TTL. */
   readonly stability: number
 }
 
-/** The endpoint passes its checks. */
+/** The health of an endpoint that passes its checks. */
 export interface Up extends Common {
   readonly state: 'up'
-  /** Set while it gets only some of its clients. */
+  /** Why it gets only some of its clients, if it does. */
   readonly limit: Limit | undefined
-  /** Its pool has not failed lately, so clients that its limit turns away stay within that pool. */
+  /** Whether its pool has not failed lately, so that clients that its limit turns away stay within that pool. */
   readonly isRejoined: boolean
-  /** Its pool shares the clients of other pools that have this mark. */
+  /** Whether its pool shares the clients of other pools that have this mark. */
   readonly isSharing: boolean
-  /** Most vantages have never reached it, so it ranks as unknown. */
+  /** Whether most vantages have never reached it. It then ranks as unknown. */
   readonly isUnreached: boolean
 }
 
-/** The endpoint has passed its checks before, and fails them now. */
+/** The health of an endpoint that has passed its checks before, and fails them now. */
 export interface Down extends Common {
   readonly state: 'down'
-  /** It has fallen repeatedly. */
+  /** Whether it has fallen repeatedly. */
   readonly isFlapping: boolean
-  /** Some vantage sees it up. */
+  /** Whether some vantage sees it up. */
   readonly isDisputed: boolean
-  /** It sends no packet back, although other endpoints did. */
+  /** Whether it sends no packet back, although other endpoints did. */
   readonly isSilent: boolean
-  /** Its source reports it as not ready, while a ready endpoint fails its checks but responds. */
+  /** Whether its source reports it as not ready, while a ready endpoint fails its checks but responds. */
   readonly isOutranked: boolean
-  /** Its pool has manual failback, and loses no clients to a later tier yet. */
+  /** Whether its pool has manual failback, and loses no clients to a later tier yet. */
   readonly isFailoverPending: boolean
 }
 
-/** The endpoint is alive, and leaves the work to another one, as a replica does. */
+/** The health of an endpoint that is alive, and leaves the work to another one, as a replica does. */
 export interface Passive extends Common {
   readonly state: 'passive'
-  /** It has just become passive, so the checks may not have seen its successor yet. */
+  /** Whether it has just become passive, so that the checks may not have seen its successor yet. */
   readonly isSteppingDown: boolean
 }
 
-/** The endpoint has no verdict. */
+/** The health of an endpoint that has no verdict. */
 export interface Unknown extends Common {
   readonly state: 'unknown'
-  /** It has fallen repeatedly. */
+  /** Whether it has fallen repeatedly. */
   readonly isFlapping: boolean
-  /** It was up when somebody last saw it. */
+  /** Whether it was up when somebody last saw it. */
   readonly isStale: boolean
   /** Set if it has failed every probe: with silence, an error such as 5xx, or a sign of life such as a redirect. */
   readonly failsWith: 'silence' | 'error' | 'life' | undefined
@@ -67,12 +67,14 @@ export type Limit =
   /** Its pool gives up clients because it fails some of them. */
   | { readonly reason: 'shedding'; readonly percent: (typeof SHEDDING_PERCENTS)[number] }
 
+/** The steps of a ramp: the percentages of its clients that a returning endpoint gets. */
 export const RAMP_PERCENTS = [10, 25, 50] as const
+/** The percentages of its clients that a shedding pool can keep. */
 export const SHEDDING_PERCENTS = [25, 50, 75] as const
 
-/** A drained endpoint is served only when nothing else is up. */
+/** The drain of an endpoint. A drained endpoint is served only when nothing else is up. */
 export interface Drain {
-  /** A team's drain gives way before the platform's. Manual failback makes a `hold`, which is never partial. */
+  /** Who made the drain. A team's drain gives way before the platform's. Manual failback makes a `hold`, which is never partial. */
   readonly owner: 'platform' | 'team' | 'hold'
   /** The clients that it moves: a whole percentage from 1 to 100. */
   readonly percent: number
@@ -80,9 +82,11 @@ export interface Drain {
   readonly hasCohort?: true
 }
 
+/** The platform's drain of all clients. */
 export const FULL_DRAIN: Drain = { owner: 'platform', percent: 100 }
 
 const PLAIN = { isForced: false, drain: undefined, stability: Number.POSITIVE_INFINITY }
+/** An endpoint that is up, with no marks. */
 export const UP: Up = {
   state: 'up',
   ...PLAIN,
@@ -91,6 +95,7 @@ export const UP: Up = {
   isSharing: false,
   isUnreached: false,
 }
+/** An endpoint that is down, with no marks. */
 export const DOWN: Down = {
   state: 'down',
   ...PLAIN,
@@ -100,9 +105,13 @@ export const DOWN: Down = {
   isOutranked: false,
   isFailoverPending: false,
 }
+/** A passive endpoint with no marks. */
 export const PASSIVE: Passive = { state: 'passive', ...PLAIN, isSteppingDown: false }
+/** An endpoint without a verdict, and with no marks. */
 export const UNKNOWN: Unknown = { state: 'unknown', ...PLAIN, isFlapping: false, isStale: false, failsWith: undefined }
+/** An endpoint that an override forces up. */
 export const FORCED_UP: Up = { ...UP, isForced: true }
+/** An endpoint that an override forces down. */
 export const FORCED_DOWN: Down = { ...DOWN, isForced: true }
 
 /** The state of an endpoint as people see it. Servers store and compare these numbers. */
@@ -155,18 +164,22 @@ export function isDisputed(cell: EndpointHealth): boolean {
   return cell.state === 'down' && cell.isDisputed
 }
 
+/** Whether an endpoint is up, although most vantages have never reached it. */
 export function isUnreachedEndpoint(cell: EndpointHealth): boolean {
   return cell.state === 'up' && cell.isUnreached
 }
 
+/** Whether an endpoint is up, and its pool gives up a part of its clients. */
 export function isShedding(cell: EndpointHealth): boolean {
   return cell.state === 'up' && cell.limit?.reason === 'shedding'
 }
 
+/** Whether an endpoint is up, and its pool shares the clients of other pools. */
 export function isSharing(cell: EndpointHealth): boolean {
   return cell.state === 'up' && cell.isSharing
 }
 
+/** Whether an override forces an endpoint down. */
 export function isForcedDown(cell: EndpointHealth): boolean {
   return cell.isForced && cell.state === 'down'
 }

@@ -36,9 +36,9 @@ export interface HealthTable {
   readonly roundTrips: Uint32Array
   /** Names of the vantages, by view number minus 1: the global view has none. */
   readonly vantages: readonly string[]
-  /** Only while deciding for a cohort: partial drains of at least this percentage read as full drains. */
+  /** The percentage from which partial drains read as full drains. It is set only while deciding for a cohort. */
   readonly drainedFrom?: number
-  /** Only to find out where a pending failover would lead: no cell keeps its clients. */
+  /** Whether no cell keeps its clients for a pending failover. It is set only to find out where that failover would lead. */
   readonly failsOverAtOnce?: boolean
 }
 
@@ -89,7 +89,9 @@ export function someHealth({ cells }: HealthTable, test: (cell: EndpointHealth) 
   return cells.some((word) => test(unpackHealth(word)))
 }
 
-/** Microseconds; 0 if there is too little data. A view that the table does not have reads the global one. */
+/**
+ * The round trip to an endpoint in microseconds; 0 if there is too little data. A view that the table does not have reads the global one.
+ */
 export function roundTripAt(table: HealthTable, view: number, row: number): number {
   return table.roundTrips[view * table.endpoints + row] ?? table.roundTrips[row] ?? 0
 }

@@ -28,6 +28,7 @@ export interface PoolState extends Sorted {
   readonly nested: NestedDecision | undefined
 }
 
+/** The decision of the service that a pool stands for, with its weight. */
 export interface NestedDecision {
   readonly service: Service
   readonly weight: number
@@ -35,9 +36,11 @@ export interface NestedDecision {
 }
 
 /**
+ * How good a pool is as a whole.
+ *
  * - `ok`: enough of it is up; it serves its up endpoints.
- * - `panic`: something is up, but too little of its weight, or fewer than `minHealthy`: the policy moves on to the next pool that
- *   has enough, but for the clients that `keepShares` leaves here. If there is none, what is up serves.
+ * - `panic`: something is up, but too little of its weight, or fewer than `minHealthy`: the policy moves on to the next pool that has
+ *   enough, but for the clients that `keepShares` leaves here. If there is none, what is up serves.
  * - `passive`: enough of it is passive, and nothing is up. It has not failed, but it takes no clients.
  * - `unsure`: nothing is up, and not all of it is down.
  * - `down`: all of it is down, but for endpoints that have never been up.
@@ -92,8 +95,8 @@ export function readPools(question: PoolQuestion, decideNested: NestedDecider): 
 }
 
 /**
- * Endpoints that have restarted one by one are left out only while the others can do without them. So a rolling deploy neither
- * fails the pool over, nor sends all its clients to the last machine that has not restarted yet.
+ * Reads a pool, and falls back on its reserve. Endpoints that have restarted one by one are left out only while the others can do without
+ * them. So a rolling deploy neither fails the pool over, nor sends all its clients to the last machine that has not restarted yet.
  */
 function readWithReserve(whole: PoolState, { service, view, health, ramped }: PoolQuestion, warmed: number): PoolState {
   const reading: Reading = { view, health, ramped, warmed, usesReserve: false }
@@ -126,6 +129,7 @@ function readPool(whole: PoolState, { panic }: Service, reading: Reading): PoolS
   return { ...whole, ...sorted, inService, healthy, condition }
 }
 
+/** Whether so many healthy endpoints are below the pool's `minHealthy`. */
 export function isTooFew({ minHealthy = 0 }: Pool, count: number): boolean {
   return count < minHealthy
 }
@@ -143,7 +147,10 @@ function wellPools(service: Service): WellPools {
   return made
 }
 
-/** When a source changes one pool, the others stay the same objects. They keep their states, and with them their cached answers. */
+/**
+ * The memoized state of one pool when all its endpoints are up. When a source changes one pool, the others stay the same objects. They keep
+ * their states, and with them their cached answers.
+ */
 function wellPool(service: string, pool: Pool, position: number): WellPool {
   const known = rememberedPools.get(pool)
   if (known?.service === service && known.position === position) return known
@@ -177,7 +184,7 @@ interface WellPool extends Readonly<Record<Family, PoolState | undefined>> {
 const rememberedPools = new WeakMap<Pool, WellPool>()
 
 type WellPools = Readonly<Record<Family, readonly (PoolState | undefined)[]>>
-/** By service object: a new configuration has new ones. */
+/** The memoized results of `wellPools`, by service object: a new configuration has new ones. */
 const remembered = new WeakMap<Service, WellPools>()
 
 function isWell(candidates: readonly Endpoint[], { view, health, ramped }: PoolQuestion): boolean {
@@ -232,10 +239,12 @@ export function isCandidate(endpoint: Endpoint, family: Family): boolean {
   return servesFamily(endpoint, family) && endpoint.weight > 0
 }
 
+/** Whether an endpoint can answer for a family, whatever its weight. */
 export function servesFamily(endpoint: Endpoint, family: Family): boolean {
   return endpoint.kind === family || (endpoint.kind === 'name' && endpoint.resolved?.[family] !== true)
 }
 
+/** The total weight of some endpoints. */
 export function sumWeights(endpoints: readonly Endpoint[]): number {
   return endpoints.reduce((sum, endpoint) => sum + endpoint.weight, 0)
 }
@@ -248,9 +257,10 @@ function allOrNone({ inService, considered }: Sorted): ByHealth {
 }
 
 /**
- * Endpoints that are unknown or have never been up do not count, or growing a pool would fail it over. A share that is just enough
- * is enough: two of four equal endpoints, two of three. The tolerance is there because 0.55 * 100 is 55.00000000000001 in floating
- * point, and 55 of 100 must satisfy 0.55. Passive endpoints count as healthy, because they are as they should be.
+ * The condition of a pool, from its endpoints in service. Endpoints that are unknown or have never been up do not count, or growing a pool
+ * would fail it over. A share that is just enough is enough: two of four equal endpoints, two of three. The tolerance is there because 0.55
+ * * 100 is 55.00000000000001 in floating point, and 55 of 100 must satisfy 0.55. Passive endpoints count as healthy, because they are as
+ * they should be.
  */
 export function poolCondition(inService: ByHealth, panic: number): Condition {
   const { up, flapping, unknown, disputed, passive, down, unreachable, unready } = inService

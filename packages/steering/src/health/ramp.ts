@@ -4,6 +4,6 @@ import type { Endpoint } from '../service.ts'
 export interface Ramping {
   readonly endpoint: Endpoint
   readonly percent: number
-  /** Its pool is giving up clients, not taking them back. */
+  /** Whether its pool is giving up clients, and not taking them back. */
   readonly isShedding: boolean
 }

@@ -28,7 +28,9 @@ export interface ByHealth {
   readonly unready: readonly Endpoint[]
 }
 
+/** The shared empty list of endpoints. */
 export const NOBODY: readonly Endpoint[] = []
+/** A `ByHealth` without endpoints. */
 export const NOTHING: ByHealth = {
   up: NOBODY,
   flapping: NOBODY,
@@ -43,6 +45,7 @@ export const NOTHING: ByHealth = {
   unready: NOBODY,
 }
 
+/** All endpoints of a `ByHealth`, the best rank first. */
 export function allOf(sorted: ByHealth): readonly Endpoint[] {
   const { up, flapping, unknown, disputed, passive, down, unreachable, living, responding, neverUp, unready } = sorted
   return up.concat(flapping, unknown, disputed, passive, down, unreachable, living, responding, neverUp, unready)
@@ -72,9 +75,9 @@ export interface Sorted {
   readonly forcedDown: readonly Endpoint[]
   /** The weight of the rejoined endpoints in service that do not count as up, because they flap or have a ramp. */
   readonly reserve: number
-  /** Manual failback has drained the pool. */
+  /** Whether manual failback has drained the pool. */
   readonly isHeld: boolean
-  /** The pool has failed, but its manual failover is pending. */
+  /** Whether the pool has failed, but its manual failover is pending. */
   readonly isPending: boolean
 }
 
@@ -88,11 +91,12 @@ export interface Reading {
   readonly warmed: number
   /** Whether the endpoints of `Sorted.reserve` count as up. */
   readonly usesReserve: boolean
-  /** Endpoints that are up count as up, whatever their limits. */
+  /** Whether endpoints that are up count as up, whatever their limits. */
   readonly ignoresLimits?: boolean
   readonly ignoresDrains?: boolean
 }
 
+/** Sorts the candidates of a pool by their health in one view. */
 export function sortByHealth(candidates: readonly Endpoint[], reading: Reading): Sorted {
   const { view, health, ramped, warmed, usesReserve, ignoresLimits, ignoresDrains } = reading
   const considered: Endpoint[] = []
@@ -122,7 +126,10 @@ export function sortByHealth(candidates: readonly Endpoint[], reading: Reading):
   return { considered, ...sorted, forcedDown, reserve, isHeld, isPending }
 }
 
-/** This runs on an answering thread for every class of clients: empty lists are shared, the others grow in place. */
+/**
+ * Adds an endpoint to a rank. This runs on an answering thread for every class of clients: empty lists are shared, the others grow in
+ * place.
+ */
 function withEndpoint(sorted: ByHealth, rank: keyof ByHealth, endpoint: Endpoint): ByHealth {
   const own = sorted === NOTHING ? { ...NOTHING } : sorted
   if (own[rank] === NOBODY) (own as Record<keyof ByHealth, readonly Endpoint[]>)[rank] = [endpoint]

@@ -4,6 +4,7 @@ import { emptyState } from '../health/pool-state.ts'
 import type { Pool, Service } from '../service.ts'
 import { splitTiers } from './tiers.ts'
 
+/** The pools that a client can ever get, by their positions. */
 export interface Reach {
   readonly positions: readonly number[]
   /** The areas whose fences keep the client from other pools. */

@@ -28,7 +28,7 @@ export const geo: StepRule<GeoStep> = {
   },
 }
 
-/** An area written as `nodata`: a fence without pools. */
+/** Whether an area is written as `nodata`: a fence without pools. */
 export function getsNothing({ fence, tiers }: GeoArea): boolean {
   return fence && tiers.length === 0
 }

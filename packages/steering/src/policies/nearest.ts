@@ -47,7 +47,7 @@ export function bySites(tier: Tier, client: ClientClass): readonly Tier[] {
     .map(({ state }) => [state])
 }
 
-/** Nested services without a site come after all that have one, in file order. */
+/** The rank of a site in the configuration's order. Nested services without a site come after all that have one, in file order. */
 function siteOrder(site: number): number {
   return site < 0 ? 2 ** 32 : site
 }

@@ -6,8 +6,9 @@ import { areaOf } from './geo.ts'
 import type { Circumstances, Tier } from './tier.ts'
 
 /**
- * Pools that are marked as sharing their clients join the tier of the first one (C11), if they serve at the same time anyway. The
- * tiers of `failover` never do, and neither does a pool that `geo` lists only as a spare. Fences have dropped their pools already.
+ * Joins the pools that share their clients into one tier. Pools that are marked as sharing their clients join the tier of the first one
+ * (C11), if they serve at the same time anyway. The tiers of `failover` never do, and neither does a pool that `geo` lists only as a spare.
+ * Fences have dropped their pools already.
  *
  * `steps` are those that have made the tiers. Returns the same list if nothing changes.
  */
@@ -30,7 +31,7 @@ export function shareClients(
   return [...tiers.slice(0, at), joined, ...rest.filter(({ length }) => length > 0)]
 }
 
-/** One marked endpoint is enough, because an endpoint that is forced up has no mark. */
+/** Whether a pool is marked as sharing its clients. One marked endpoint is enough, because an endpoint that is forced up has no mark. */
 export function isSharingPool({ inService }: PoolState, { client, health }: Circumstances): boolean {
   return inService.up.some(({ index }) => isSharing(healthOf(health, index, client.view)))
 }

@@ -95,7 +95,7 @@ function findStandIn({ pools }: Service, plan: Tiers, choice: Choice): Service |
   return pools.find(({ isLastResort }) => isLastResort)?.nested?.service
 }
 
-/** Pools without a candidate are in no tier. */
+/** Whether every candidate is forced down. Pools without a candidate are in no tier. */
 function isForcedDown({ tiers }: Tiers, { basis }: Choice): boolean {
   return basis === 'none' && tiers.length > 0
 }

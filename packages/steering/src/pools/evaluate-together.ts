@@ -71,7 +71,7 @@ function listServing({ outcome }: Findings, sites: SitesServed, ipv6: readonly P
   return [...serving]
 }
 
-/** Searches the serving tier first, because most answers come from it. */
+/** The pool of each endpoint in the IPv4 answers. It searches the serving tier first, because most answers come from it. */
 function positionsServed({ plan, choice, outcome }: Findings): SitesServed {
   const missing = new Set<number>()
   for (const { endpoints } of outcome.variants) for (const { index } of endpoints) missing.add(index)
@@ -155,7 +155,7 @@ function follow(question: SteeringQuestion, { lead, sites, ipv6, witnesses }: Le
   }
 }
 
-/** For an answer that is filled up from tiers that IPv4 has not consulted. Their IPv4 counts too, because it can join tiers. */
+/** The lifetime of an answer that is filled up from tiers that IPv4 has not consulted. Their IPv4 counts too, because it can join tiers. */
 function filledLifetime(question: SteeringQuestion, lead: Findings, plan: Tiers, reached: number): Lifetime {
   const { service, client, health } = question
   const both = plan.tiers.map((tier, i) => [...tier, ...(lead.plan.tiers[i] ?? [])])
@@ -195,7 +195,7 @@ class FollowedPlan implements Tiers {
     return this.#tiers
   }
 
-  /** Pools without IPv4 come last, in the order of the policy. */
+  /** Makes the tiers. Pools without IPv4 come last, in the order of the policy. */
   #followTiers(): readonly Tier[] {
     const { service, client, health } = this.#question
     const { plan, pools } = this.#lead

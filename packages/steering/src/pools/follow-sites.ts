@@ -124,8 +124,8 @@ class Pools {
   }
 
   /**
-   * Only the first address is from the same pool; the others are from any that serves. Clients of large pools have too many
-   * combinations of pools to answer each by bucket.
+   * The parts of an answer in which only the first address is from the same pool; the others are from any that serves. Clients of large
+   * pools have too many combinations of pools to answer each by bucket.
    */
   answerLoosely(counts: Counts): readonly Spread[] {
     const first = this.leader(counts)
@@ -142,7 +142,9 @@ class Pools {
     return [head, this.#once('others', others)]
   }
 
-  /** A name stands alone, a group has one member in an answer, and a circle is closed. */
+  /**
+   * Appends one answer to another, if it can take more. A name stands alone, a group has one member in an answer, and a circle is closed.
+   */
   readonly join = (variant: Variant, more: Variant): Variant => {
     const { endpoints, turn, from } = variant
     if (endpoints.length === 0) return from === undefined ? more : { ...more, from }

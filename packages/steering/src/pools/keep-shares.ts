@@ -60,5 +60,5 @@ export function keepShares(question: SteeringQuestion, evaluate: (question: Stee
   }
 }
 
-/** Makes the buckets that stay independent of their answers, of ramps and of full sites. */
+/** The seed that makes the buckets that stay independent of their answers, of ramps and of full sites. */
 const KEEP_SEED = 0x6b43a9b5

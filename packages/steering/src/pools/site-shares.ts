@@ -9,6 +9,7 @@ export interface SiteShares {
   readonly takes: Uint16Array
 }
 
+/** The share of a site that keeps or takes all clients, in `SiteShares`. */
 export const WHOLE = 65535
 
 /** Every site keeps and takes all. */

@@ -83,7 +83,7 @@ interface Stop {
   readonly members: Members
   readonly tier: number
   readonly site: number
-  /** 0 to 1. */
+  /** The part of its clients that it keeps, 0 to 1. */
   readonly keeps: number
   readonly takes: number
 }
@@ -116,7 +116,7 @@ function findHomes({ variants }: Spread, stops: readonly Stop[]): readonly numbe
 interface Way {
   /** By stop: the share of the clients that end there. They sum to 1. */
   readonly to: readonly number[]
-  /** Some clients reached the end of the list: another site that comes up might take them. */
+  /** Whether some clients reached the end of the list: another site that comes up might take them. */
   readonly isRefused: boolean
 }
 
@@ -165,5 +165,5 @@ function onlyFrom(
 }
 
 const ROUNDING = 1e-12
-/** Makes the order in which buckets are moved independent of their answers. */
+/** The seed that makes the order in which buckets are moved independent of their answers. */
 const SPILL_SEED = 0x2c1b3c6d

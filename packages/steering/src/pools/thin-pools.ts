@@ -26,6 +26,7 @@ export interface PassedOver extends Circumstances {
   readonly failing: readonly PoolState[]
 }
 
+/** The shared empty list of thin pools. */
 export const NO_THIN_POOLS: readonly ThinPools[] = []
 
 /**
@@ -74,8 +75,8 @@ export function carriedByTier(tier: Tier, service: Service): number {
 }
 
 /**
- * `panic` says how much of a pool can carry all its clients, so less of it carries as much less. This is the overprovisioning factor
- * of Envoy's priority levels. A pool below its `minHealthy` carries none.
+ * The share of its clients that a pool can carry. `panic` says how much of a pool can carry all its clients, so less of it carries as much
+ * less. This is the overprovisioning factor of Envoy's priority levels. A pool below its `minHealthy` carries none.
  */
 function carriedShare(state: PoolState, { panic }: Service): number {
   const { condition, nested, pool, healthy, inService } = state
@@ -86,7 +87,7 @@ function carriedShare(state: PoolState, { panic }: Service): number {
   return alive / (panic * whole)
 }
 
-/** Each pool counts with the weight that it has while all is up. */
+/** The weighted mean of a share over some pools. Each pool counts with the weight that it has while all is up. */
 function meanShare(states: readonly PoolState[], shareOf: (state: PoolState) => number): number {
   const weigh = ({ nested, inService }: PoolState): number => nested?.weight ?? weighPool(inService).whole
   const carried = states.reduce((sum, state) => sum + weigh(state) * shareOf(state), 0)

@@ -3,6 +3,7 @@ import { ADDRESS_ATTEMPT_MS, allowDistantHosts } from '@windrose/system'
 import { Cluster, type ClusterOptions, Redis, type RedisOptions } from 'ioredis'
 import type { RedisLogin } from './redis-login.ts'
 
+/** A connection to a single Redis, or to a Cluster. */
 export type RedisClient = Redis | Cluster
 
 /**

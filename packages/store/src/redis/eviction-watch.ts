@@ -7,7 +7,10 @@ export class EvictionWatch {
   #counts = new Map<string | undefined, number>()
   #evictedAt = Number.NEGATIVE_INFINITY
 
-  /** `infos` has the reply of each primary, and `now` is in milliseconds. Undefined if they show no risk, or hide their memory. */
+  /**
+   * The risk of eviction in words. `infos` has the reply of each primary, and `now` is in milliseconds. Undefined if they show no risk, or
+   * hide their memory.
+   */
   problemOf(infos: readonly string[], now: number): string | undefined {
     const before = this.#counts
     this.#counts = new Map()
@@ -31,5 +34,7 @@ export class EvictionWatch {
 }
 
 const FULL_SHARE = 0.8
-/** A writer does not notice that one of its parts was evicted, and writes it again only after an hour. */
+/**
+ * How long an eviction stays a problem. A writer does not notice that one of its parts was evicted, and writes it again only after an hour.
+ */
 const LOST_MS = 3_600_000

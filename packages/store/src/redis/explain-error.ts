@@ -11,7 +11,7 @@ export function isConsequence(message: string): boolean {
   return /Stream isn't writeable|Connection is closed|None of startup nodes/i.test(message)
 }
 
-/** For a URL that names one node of a Cluster. */
+/** The advice for a URL that names one node of a Cluster. */
 export const CLUSTER_ADVICE = 'this is a node of a Cluster: use redis+cluster://, or rediss+cluster:// with TLS'
 
 interface Hint {
@@ -25,7 +25,10 @@ interface Hint {
 }
 
 const CLOSED = /ECONNRESET|EPIPE|closed/i
-/** Redis closes such a connection so soon that its own explanation, `DENIED`, is seldom read. */
+/**
+ * The hint for a connection that protected mode may have closed. Redis closes it so soon that its own explanation, `DENIED`, is seldom
+ * read.
+ */
 const PROTECTED_MODE = 'is it in protected mode? Then give its user "default" a password, or turn that user off'
 
 const HINTS: readonly Hint[] = [

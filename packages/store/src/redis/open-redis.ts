@@ -16,9 +16,9 @@ import { userOf } from './redis-login.ts'
 
 export interface RedisOptions {
   readonly namespace: string
-  /** Shown by CLIENT LIST. */
+  /** The name of the connection, as CLIENT LIST shows it. */
   readonly name: string
-  /** Without it, the store shows no certificates. */
+  /** Reads the certificate of a node. Without it, the store shows no certificates. */
   readonly handshake?: Handshake
 }
 
@@ -217,7 +217,7 @@ class RedisStore implements Store {
     if (this.#link.up) this.#setLink(true)
   }
 
-  /** Leaves out advice that another problem already has. */
+  /** Joins the problems into one text. It leaves out advice that another problem already has. */
   #formatProblems(): string {
     const all = [...this.#problems.values()]
     return all.filter((one) => !all.some((other) => other.includes(`(${one})`))).join('; ')
@@ -229,19 +229,19 @@ class RedisStore implements Store {
   }
 }
 
-/** For a transaction that was aborted, the error of its first refused command. */
+/** The message of an error. For an aborted transaction, that of its first refused command. */
 function reasonOf(error: unknown): string {
   const { message, previousErrors } = error as Error & { readonly previousErrors?: readonly Error[] }
   return previousErrors?.[0]?.message ?? message
 }
 
-/** A wrong type or a missing permission concerns one key. Throws errors that concern all keys. */
+/** Turns a wrong type or a missing permission into a problem of one key. Throws errors that concern all keys. */
 function problemOfKey(error: Error): ReadValue {
   if (/^(WRONGTYPE|NOPERM)/.test(error.message)) return { problem: error.message }
   throw error
 }
 
-/** A day. */
+/** The seconds after which an entry expires: a day. */
 const EXPIRY_S = '86400'
 const PING_MS = 10_000
 /** Maximum number of hints between two pings. Above it hints are ignored for a while: beats carry the same changes. */

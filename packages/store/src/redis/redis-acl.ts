@@ -57,7 +57,7 @@ function rules(patterns: readonly string[], commands: readonly string[]): string
   )
 }
 
-/** The last rule is for a Cluster. */
+/** The commands that servers and agents both need. The last rule is for a Cluster. */
 const OF_ALL: readonly string[] = [
   ...['set', 'multi', 'exec', 'scan', 'publish', 'subscribe'],
   ...['auth', 'select', 'ping', 'info', 'client|setname'],

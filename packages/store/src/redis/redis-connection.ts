@@ -18,6 +18,7 @@ import { ReplyGuard } from './reply-guard.ts'
 /** Gives the certificate of a TLS server, or undefined if it does not answer. */
 export type Handshake = (options: ConnectionOptions) => Promise<DetailedPeerCertificate | undefined>
 
+/** The callbacks of a `RedisConnection`. */
 export interface RedisEvents {
   readonly onReady: (client: RedisClient) => void
   /** Called when the connection is lost, and for each failed attempt to open it. */
@@ -52,12 +53,12 @@ export class RedisConnection {
     void this.#open()
   }
 
-  /** Undefined while there is no connection. */
+  /** The connected client; undefined while there is no connection. */
   get client(): RedisClient | undefined {
     return this.#isReady ? this.#client : undefined
   }
 
-  /** Call it for every reply: a server that sends more than a reply may contain is disconnected. */
+  /** Notes a reply. Call it for each one: a server that sends more than a reply may contain is disconnected. */
   answered(): void {
     this.#received = 0
   }
@@ -71,7 +72,7 @@ export class RedisConnection {
     this.#events.onLost(reason)
   }
 
-  /** Asks the hosts of the URL, and the connected nodes that Sentinels or a Cluster have named. */
+  /** Reads the certificates of the hosts of the URL, and of the connected nodes that Sentinels or a Cluster have named. */
   async readCertificates(handshake: Handshake): Promise<PresentedCertificates> {
     const { kind, hosts, tls } = await this.#readLogin()
     if (tls === undefined || this.#isClosed) return new Map()
@@ -181,5 +182,5 @@ function retryAfter(attempt: number, chance: Chance): number {
 }
 
 const OPEN_MS = 10_000
-/** A little more than the largest part. */
+/** The size limit of a reply: a little more than the largest part. */
 const REPLY_OCTETS = 17 * 1024 * 1024

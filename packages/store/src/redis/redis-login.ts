@@ -5,13 +5,13 @@ import { type Disk, loadSecret, type RedisUrl, readRedisUrl, type StoreAccess } 
 export interface RedisLogin extends RedisUrl {
   readonly sentinelUsername: string | undefined
   readonly sentinelPassword: string | undefined
-  /** Undefined: without TLS. */
+  /** The settings of TLS; undefined without TLS. */
   readonly tls:
     | { readonly ca?: string; readonly cert?: string; readonly key?: string; readonly servername?: string }
     | undefined
 }
 
-/** Rejects if the URL is invalid or a file cannot be read. */
+/** Reads the files that a store's login names. Rejects if the URL is invalid or a file cannot be read. */
 export async function readLogin(disk: Disk, access: StoreAccess): Promise<RedisLogin> {
   const at = readRedisUrl(access.url)
   if ('problem' in at) throw new Error(at.problem)

@@ -52,7 +52,7 @@ export class ReplyGuard {
     return undefined
   }
 
-  /** False if no Redis sends this. */
+  /** Begins an element of this type and length. Returns false if no Redis sends such an element. */
   #begin(type: string | undefined, length: number): boolean {
     if (type === '$' && length >= 0) this.#awaited = length + LINE_END
     else if (type === '*' && length > 0) {
@@ -79,8 +79,8 @@ export class ReplyGuard {
 
 const LINE_FEED = 10
 const LINE_END = 2
-/** Enough for a type and a length. */
+/** The longest header line: enough for a type and a length. */
 const HEADER_LENGTH = 24
-/** More than a SCAN returns, and more than the nodes of a Cluster. */
+/** The most elements in a reply: more than a SCAN returns, and more than the nodes of a Cluster. */
 const ELEMENTS_MAX = 100_000
 const DEPTH_MAX = 8

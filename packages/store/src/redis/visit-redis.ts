@@ -2,7 +2,7 @@ import type { Machine, StoreAccess } from '@windrose/system'
 import type { RedisClient } from './create-client.ts'
 import { primariesOf, RedisConnection } from './redis-connection.ts'
 
-/** A Redis with all its keys, also those outside the namespace. */
+/** A connection to a Redis that reaches all its keys, also those outside the namespace. */
 export interface Visit {
   /** Sends a command whose first argument is a key. */
   call(command: string, key: string, ...args: string[]): Promise<unknown>
@@ -10,6 +10,7 @@ export interface Visit {
   findKeys(pattern: string): Promise<readonly string[]>
 }
 
+/** The job that `visitRedis` runs, and its callbacks. */
 export interface Visitor {
   /** The name by which Redis lists the connection. */
   readonly name: string

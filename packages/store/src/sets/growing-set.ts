@@ -3,26 +3,26 @@ import { hasId, type IdRange, type IdRanges, mergeRanges, numberOfId } from './i
 /** An operator's instruction to all servers. It is in force until it expires or is cleared. */
 export interface Instruction {
   readonly id: string
-  /** Epoch milliseconds. */
+  /** When it was made, in epoch milliseconds. */
   readonly createdAt: number
-  /** Epoch milliseconds. Default: at once. */
+  /** When it begins, in epoch milliseconds. Default: at once. */
   readonly startsAt?: number
-  /** Epoch milliseconds. Default: never, it must be cleared. */
+  /** When it ends, in epoch milliseconds. Default: never, it must be cleared. */
   readonly expiresAt?: number
 }
 
-/** An operator has cleared an instruction. */
+/** The tombstone of an instruction that an operator has cleared. */
 export interface Clearing {
   /** The id of the instruction. */
   readonly id: string
   readonly by: string
-  /** Epoch milliseconds. */
+  /** When it was cleared, in epoch milliseconds. */
   readonly at: number
 }
 
 /**
- * All known instructions and clearings, by id. Both sets only grow, an instruction never changes, and merging is a union. So a
- * server that was offline for a month cannot bring back what was cleared.
+ * A two-phase set (a CRDT) of all known instructions and their tombstones, by id. Both sets only grow, an instruction never changes, and
+ * merging is a union. So a server that was offline for a month cannot bring back what was cleared.
  */
 export interface GrowingSet<T extends Instruction> {
   readonly made: ReadonlyMap<string, T>
@@ -33,7 +33,7 @@ export interface GrowingSet<T extends Instruction> {
 
 export const EMPTY_SET: GrowingSet<never> = { made: new Map<string, never>(), cleared: new Map() }
 
-/** Returns `known` itself if `more` adds nothing. */
+/** The union of two sets. Returns `known` itself if `more` adds nothing. */
 export function mergeSets<T extends Instruction>(known: GrowingSet<T>, more: GrowingSet<T>): GrowingSet<T> {
   const made = union(known.made, more.made)
   const cleared = union(known.cleared, more.cleared)
@@ -42,6 +42,7 @@ export function mergeSets<T extends Instruction>(known: GrowingSet<T>, more: Gro
   return { made, cleared, ...(gone && { gone }) }
 }
 
+/** Whether the instruction with this id has a tombstone, with or without its content. */
 export function isCleared({ cleared, gone = [] }: GrowingSet<Instruction>, id: string): boolean {
   return cleared.has(id) || hasId(gone, id)
 }
@@ -73,6 +74,7 @@ function hasBegun({ startsAt = 0 }: Instruction, timeMs: number): boolean {
   return startsAt <= timeMs
 }
 
+/** Whether an instruction has expired at a time, in epoch milliseconds. */
 export function isExpired({ expiresAt }: Instruction, timeMs: number): boolean {
   return expiresAt !== undefined && expiresAt <= timeMs
 }
@@ -149,7 +151,7 @@ function union<T>(known: ReadonlyMap<string, T>, more: ReadonlyMap<string, T>): 
 }
 
 const DAY_MS = 86_400_000
-/** More than operators clear in the week that the audit covers. */
+/** The number of cleared instructions that keep their content: more than operators clear in the week that the audit covers. */
 const TEXTS_KEPT = 1000
 const TEXTS_MS = 8 * DAY_MS
 const RANGES_KEPT = 1000

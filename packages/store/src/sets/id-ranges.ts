@@ -4,6 +4,7 @@
  */
 export type IdRanges = readonly IdRange[]
 
+/** The ids from `first` to `last`, both included. */
 export interface IdRange {
   readonly first: number
   readonly last: number
@@ -16,16 +17,18 @@ export function numberOfId(id: string): number | undefined {
   return /^[0-9a-f]{10}$/.test(id) ? Number.parseInt(id, 16) : undefined
 }
 
+/** The id of ten hexadecimal digits for a number. */
 export function idOfNumber(number: number): string {
   return (number % 2 ** 40).toString(16).padStart(10, '0')
 }
 
+/** Whether one of the ranges contains the id. */
 export function hasId(ranges: IdRanges, id: string): boolean {
   const number = ranges.length === 0 ? undefined : numberOfId(id)
   return number !== undefined && rangeOf(ranges, number) !== undefined
 }
 
-/** Returns `known` itself if `more` adds nothing. `more` may be in any order. */
+/** The union of two lists of ranges. Returns `known` itself if `more` adds nothing. `more` may be in any order. */
 export function mergeRanges(known: IdRanges, more: readonly IdRange[]): IdRanges {
   const added = more.filter(({ first, last, until }) => {
     const around = rangeOf(known, first)
@@ -45,13 +48,13 @@ export function mergeRanges(known: IdRanges, more: readonly IdRange[]): IdRanges
   return merged
 }
 
-/** `FIRST`, `FIRST-LAST`, or either with `@UNTIL`. */
+/** Formats a range as `FIRST` or `FIRST-LAST`, with `@UNTIL` if it expires. */
 export function formatRange({ first, last, until }: IdRange): string {
   const end = Number.isFinite(until) ? `@${Math.max(0, Math.ceil(until))}` : ''
   return `${idOfNumber(first)}${last === first ? '' : `-${idOfNumber(last)}`}${end}`
 }
 
-/** Reads what another process has printed, and drops what is malformed. */
+/** Parses the ranges that another process has sent, and drops what is malformed. */
 export function readRanges(texts: readonly unknown[]): IdRanges {
   const ranges = texts.flatMap((text) => {
     const [, from, to = from, until = Number.POSITIVE_INFINITY] = (typeof text === 'string' && RANGE.exec(text)) || []

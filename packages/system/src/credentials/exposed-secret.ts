@@ -6,7 +6,7 @@ export function findExposure(file: string): { readonly problem: string; readonly
   return { problem: `${file} is world-readable`, hint: `run: chmod 600 ${file}` }
 }
 
-/** 0 for what is not a file, such as a pipe of the shell. The reader of the file reports why it cannot be read. */
+/** The mode of a file; 0 for what is not a file, such as a pipe of the shell. The reader of the file reports why it cannot be read. */
 export function modeOf(file: string): number {
   try {
     const found = statSync(file)

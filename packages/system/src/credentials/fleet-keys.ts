@@ -58,7 +58,7 @@ function isMapping(value: unknown): value is object {
   return typeof value === 'object' && value !== null && !Array.isArray(value)
 }
 
-/** Prints keys in the format that readFleetKeys reads. */
+/** Formats keys as `readFleetKeys` reads them. */
 export function formatFleetKeys(keys: FleetKeys): string {
   const lines = (['server', 'agent'] as const).flatMap((kind) => {
     const members = [...keys].filter(([writer]) => writer.startsWith(`${kind}:`)).sort(([a], [b]) => (a < b ? -1 : 1))

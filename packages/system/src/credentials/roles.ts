@@ -4,4 +4,5 @@
  * `acme`, and makes overrides, and `administer` may do everything. With a team, a role counts only for that team's files, services and names.
  */
 export const ROLES = ['read', 'push', 'acme', 'register', 'alert', 'operate', 'administer'] as const
+/** One of the `ROLES`. */
 export type Role = (typeof ROLES)[number]

@@ -1,6 +1,6 @@
 import { createPrivateKey, createPublicKey, type KeyObject } from 'node:crypto'
 
-/** A private key in a PEM file (PKCS #8). */
+/** Reads a private key from the text of a PEM file (PKCS #8). */
 export function readPrivateKey(pem: string): KeyObject | { readonly problem: string } {
   try {
     const key = createPrivateKey(pem)
@@ -18,7 +18,7 @@ export function formatPublicKey(key: KeyObject): string {
   return publicKey.export({ format: 'der', type: 'spki' }).subarray(PUBLIC_DER.length).toString('base64')
 }
 
-/** Reads a public key as formatPublicKey prints it; undefined for any other text. */
+/** Reads a public key in the form of `formatPublicKey`; undefined for any other text. */
 export function readPublicKey(base64: string): KeyObject | undefined {
   const octets = Buffer.from(base64, 'base64')
   if (octets.length !== 32) return undefined

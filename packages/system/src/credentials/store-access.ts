@@ -33,6 +33,7 @@ export interface RedisUrl {
   readonly password: string | undefined
 }
 
+/** A host with its port. */
 export interface HostPort {
   readonly host: string
   readonly port: number

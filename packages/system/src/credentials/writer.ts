@@ -6,7 +6,7 @@ export interface EntryWriter {
   readonly name: string
 }
 
-/** `agent:eu-west/probe-1`: the key of its beats, after `windrose:{NAMESPACE}:`. */
+/** The key of a writer's beats, such as `agent:eu-west/probe-1`. In a store it follows `windrose:{NAMESPACE}:`. */
 export function writerKey({ kind, vantage, name }: EntryWriter): string {
   return `${kind}:${vantage}/${name}`
 }
@@ -17,11 +17,12 @@ export function readWriterKey(key: string): EntryWriter | undefined {
   return isName(vantage) && isName(name) ? { kind: kind as EntryWriter['kind'], vantage, name } : undefined
 }
 
-/** Allowed characters in names, vantages and namespaces: safe in a key, in a pattern of an ACL and in a URL. */
+/** Whether a value is a valid name, vantage or namespace. These are safe in a key, in a pattern of an ACL and in a URL. */
 export function isName(value: unknown): value is string {
   return typeof value === 'string' && /^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$/.test(value)
 }
 
+/** The error message for a value that `isMemberName` refuses. */
 export function nameProblem(value: string): string {
   return `invalid name "${value}": use up to 64 letters, digits, ".", "_" and "-", beginning with a letter or digit`
 }

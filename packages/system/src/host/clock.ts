@@ -15,6 +15,7 @@ export interface Clock {
   readonly sleep: (ms: number) => Promise<void>
 }
 
+/** The clock of this machine. */
 export const realClock: Clock = {
   wallMs: () => Date.now(),
   monotonicMs: () => performance.now(),

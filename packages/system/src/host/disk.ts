@@ -47,6 +47,7 @@ export interface Disk {
   remove(path: string): Promise<void>
 }
 
+/** The disk of this machine. */
 export const realDisk: Disk = {
   stat: (path) => stat(path),
   statSync: (path) => statSync(path),

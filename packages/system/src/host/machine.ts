@@ -22,4 +22,5 @@ const realChance: Chance = {
   hex: (octets) => randomBytes(octets).toString('hex'),
 }
 
+/** The clock, the random numbers and the disk of this machine. */
 export const realMachine: Machine = { clock: realClock, chance: realChance, disk: realDisk }

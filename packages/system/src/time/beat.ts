@@ -33,6 +33,7 @@ export class LivedClock {
 /** A time before this release was made, in epoch milliseconds. A clock that shows an earlier one is wrong. */
 export const NOT_BEFORE_MS: number = Date.UTC(2026, 11, 1)
 
+/** The two clocks of a process: that of `LivedClock`, and the time of day. */
 export interface Clocks {
   readonly now: () => LivedTime
   readonly timeMs: () => WallTime

@@ -16,23 +16,29 @@ export interface Moment {
   readonly timeMs: WallTime
 }
 
+/** A time before all others. */
 export const LONG_AGO = Number.NEGATIVE_INFINITY as LivedTime
+/** The time at which this process started. */
 export const PROCESS_START = 0 as LivedTime
 /** The end of something that still lasts. */
 export const NO_END = Number.POSITIVE_INFINITY as LivedTime
 
+/** A time plus some milliseconds, on the same clock. */
 export function addMs<Time extends LivedTime | WallTime>(time: Time, ms: number): Time {
   return (time + ms) as Time
 }
 
+/** The milliseconds between two times of the same clock. */
 export function elapsedMs<Time extends LivedTime | WallTime>(from: Time, to: NoInfer<Time>): number {
   return to - from
 }
 
+/** The earlier of two times. */
 export function earlierOf<Time extends LivedTime | WallTime>(one: Time, other: NoInfer<Time>): Time {
   return one < other ? one : other
 }
 
+/** The later of two times. */
 export function laterOf<Time extends LivedTime | WallTime>(one: Time, other: NoInfer<Time>): Time {
   return one > other ? one : other
 }

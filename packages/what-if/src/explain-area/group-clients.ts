@@ -4,7 +4,7 @@ import type { ClientMap } from '@windrose/steering'
 import { UNIT_LENGTH } from '../simulate/count-clients.ts'
 import type { AreaMembers } from './area-members.ts'
 
-/** A drain of 1 % is all but sure to take one of so many networks. */
+/** How many networks of a group are tried. A drain of 1 % is all but sure to take one of so many. */
 export const TRIED_NETWORKS = 1024
 
 /** The clients of an area that have the same class in each of several client maps. */
@@ -62,11 +62,11 @@ interface GrowingGroup {
   readonly units: { ipv4: number; ipv6: number }
   readonly longest: Record<4 | 6, Prefix | undefined>
   readonly first: Prefix[]
-  /** In `first`. */
+  /** The number of networks in `first`. */
   networks: number
 }
 
-/** Resolvers send no more bits of an address (RFC 7871 11.1). */
+/** The first network of a prefix, as resolvers send it: they send no more bits of an address (RFC 7871 11.1). */
 function networkOf({ address, length }: Prefix): Prefix {
   return { address, length: Math.max(length, address.length === 4 ? 24 : 56) }
 }

@@ -10,12 +10,12 @@ const TYPES = [
   ['AAAA', 'ipv6'],
 ] as const
 
-/** The types and families that one of the two can answer. */
+/** The types and families that at least one of the two services can answer. */
 export function familiesOf(was: Service, is: Service): readonly (typeof TYPES)[number][] {
   return TYPES.filter(([, family]) => hasFamily(was, family) || hasFamily(is, family))
 }
 
-/** Nested services count too. */
+/** Whether a service, or one that is nested in it, has an endpoint of this family. */
 export function hasFamily({ pools }: Service, family: Family): boolean {
   return pools.some(
     ({ endpoints, nested }) =>
@@ -24,7 +24,10 @@ export function hasFamily({ pools }: Service, family: Family): boolean {
   )
 }
 
-/** Each pair of services once. Queries are counted by service, so its names are taken to have equal parts of them. */
+/**
+ * The distinct pairs of services, each with its part of the queries. Queries are counted by service, so its names are taken to have equal
+ * parts of them.
+ */
 export function distinctPairs(pairs: readonly SteeredPair[]): { was: Service; is: Service; part: number }[] {
   const names = new Map<Service | undefined, number>()
   for (const { before } of pairs) names.set(before, (names.get(before) ?? 0) + 1)
@@ -52,7 +55,7 @@ function fingerprint(side: Side, { index: _, clientMap: __, pools, ...service }:
   return JSON.stringify([service, side.snapshot.health.vantages]) + printed.join()
 }
 
-/** The same for one pool, without the number of its site. */
+/** A fingerprint of all that a decision reads of one pool, without the number of its site. */
 export function poolFingerprint(side: Side, { site: _, endpoints, nested, ...pool }: Pool): string {
   const printed = endpoints.map(({ index, target: _target, addressOf, ...rest }) => [
     rest,

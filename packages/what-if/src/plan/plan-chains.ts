@@ -1,7 +1,7 @@
 import type { PlannedChainBody } from '@windrose/api'
 import type { ChainRisk } from '@windrose/snapshot'
 
-/** Whether the parent's DS records depend on what goes, or why that is not known. */
+/** Whether the parent's DS records depend on what a change removes, or why that is not known. */
 export type ChainFinding = 'breaks' | 'harmless' | { readonly unknown: string }
 
 /** A risk to a chain of trust in words, with what to do. */

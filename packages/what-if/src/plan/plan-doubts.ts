@@ -54,7 +54,7 @@ const NOT_RUN = 'where a check was not run, endpoints keep their health, and new
 const SAME_DATABASES = 'geo.databases changes, but clients were placed with the present databases'
 const NOT_READ = 'where a source was not read, it keeps its endpoints'
 
-/** The load of a site that spills over stays near its limit, not exactly at it. */
+/** The share of its limit from which a site counts as spilling. Its load then stays near the limit, not exactly at it. */
 const HELD = 0.9
 
 function doubtEstimate({ body, queriesAtMost = 0 }: ServiceMovement): readonly string[] {

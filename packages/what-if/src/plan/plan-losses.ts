@@ -17,7 +17,7 @@ export class Fallbacks {
     this.#after = outlookOf(after, measured)
   }
 
-  /** Needed only if something is wrong after the change. */
+  /** The outlook before the change. It is computed only if something is wrong after the change. */
   get #before(): Outlook {
     this.#known ??= outlookOf(this.#sides[0], this.#measured)
     return this.#known
@@ -61,7 +61,7 @@ export class Fallbacks {
   }
 }
 
-/** One entry for each site or risk group. */
+/** Merges the losses of several services into one entry for each site or risk group. */
 export function joinLosses(losses: readonly PlannedLossBody[]): readonly PlannedLossBody[] {
   return [...Map.groupBy(losses, ({ of }) => of)].map(([of, same]) => ({
     of,
@@ -97,14 +97,17 @@ function hasIpv6({ pools }: Service): boolean {
   )
 }
 
-/** A fence that is new takes clients that all sites served. */
+/** The clients that are unserved after a change, but were not before. A fence that is new takes clients that all sites served. */
 function newlyUnserved(were: readonly UnservedClients[] = [], are: readonly UnservedClients[] = []): string[] {
   const covers = (was: UnservedClients, is: UnservedClients): boolean =>
     (was.area === undefined || was.area === is.area) && (was.family === 'ipv4' || was.family === is.family)
   return are.flatMap((is) => (were.some((was) => covers(was, is)) ? [] : is.name))
 }
 
-/** An endpoint that flaps or has no verdict yet must not hide that a change takes it away. */
+/**
+ * The state with all doubtful endpoints counted as up. An endpoint that flaps or has no verdict yet must not hide that a change takes it
+ * away.
+ */
 function withoutDoubts(side: Side): Side {
   const health = mapHealth(side.snapshot.health, (cell) => {
     if (cell.state === 'up') return cell.limit ? { ...cell, limit: undefined, isRejoined: false } : cell

@@ -14,7 +14,7 @@ import type { SteeredPair } from './plan-names.ts'
 export interface ServiceMovement {
   readonly body: PlannedMoveBody
   readonly part: number
-  /** See `WeighedMoves`. */
+  /** The share of recent queries that may move, as in `WeighedMoves`. */
   readonly queriesAtMost: number | undefined
 }
 

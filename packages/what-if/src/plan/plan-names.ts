@@ -7,7 +7,7 @@ import type { Side } from '../side.ts'
 /** A name that one state steers, or both. */
 export interface SteeredPair {
   readonly name: string
-  /** Undefined where no service of the configuration answers. */
+  /** The service before the change; undefined where no service of the configuration answers. */
   readonly before: Service | undefined
   readonly after: Service | undefined
   readonly wasWhoami: boolean

@@ -15,7 +15,7 @@ import {
   type ZoneSet,
 } from '@windrose/zone'
 
-/** The static records that differ: removed sets, then changed ones, then new ones. Only the first `max` are printed. */
+/** The static records that differ: removed sets, then changed ones, then new ones. Only the first `max` are formatted. */
 export function planRecords(
   before: ZoneSet,
   after: ZoneSet,
@@ -66,7 +66,7 @@ function bufferOf({ buffer, byteOffset, byteLength }: ArrayBufferView): Buffer {
   return Buffer.from(buffer, byteOffset, byteLength)
 }
 
-/** Signing makes these, and a candidate that was sent as text is not signed. */
+/** The types of records that signing makes. A candidate that was sent as text is not signed, so they are not compared. */
 const MADE: ReadonlySet<number> = new Set([Rtype.NSEC, Rtype.RRSIG, Rtype.DNSKEY, Rtype.CDS, Rtype.CDNSKEY])
 
 function rrsetsOf(image: ZoneImage | undefined): ReadonlyMap<string, Rrset> {
@@ -80,7 +80,7 @@ function rrsetsOf(image: ZoneImage | undefined): ReadonlyMap<string, Rrset> {
   return rrsets
 }
 
-/** Equal for the same records in any order. The serial is left out: the server raises it by itself. */
+/** A key that is equal for the same records in any order. The serial is left out: the server raises it by itself. */
 function contentOf({ image, rrset }: Rrset): string {
   const octets = bufferOf(image.octets)
   const all = Array.from({ length: rrsetSize(image, rrset) }, (_, i) => {

@@ -41,7 +41,10 @@ export function planRemovals(
   return { zonesGone, namesGone: [...new Set(namesGone)] }
 }
 
-/** A zone keeps the names below a zone cut or a DNAME, but answers nothing of them. At a cut it serves only the referral. */
+/**
+ * How the zones answer for a name. A zone keeps the names below a zone cut or a DNAME, but answers nothing of them. At a cut it serves only
+ * the referral.
+ */
 function answerOf(zones: ZoneSet, name: Uint8Array): 'records' | 'referral' | undefined {
   const found = findName(zones, name)
   if (found === undefined || found.node < 0) return undefined
@@ -51,7 +54,9 @@ function answerOf(zones: ZoneSet, name: Uint8Array): 'records' | 'referral' | un
   return cut === node ? 'referral' : 'records'
 }
 
-/** The name of a challenge is empty most of the time, and signing gives it an NSEC record. */
+/**
+ * Whether a node has records that count as answers. The name of a challenge is empty most of the time, and signing gives it an NSEC record.
+ */
 function hasAnswers(image: ZoneImage, node: number): boolean {
   const service = nodeService(image, node)
   if (service >= 0 && service !== ACME_SERVICE) return true

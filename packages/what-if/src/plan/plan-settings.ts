@@ -4,6 +4,7 @@ import { isDefaultDatabase } from '@windrose/geo'
 import type { ConfigurationFiles, DatabaseSummary } from '@windrose/snapshot'
 import type { ComparedStates } from '../compare-states.ts'
 
+/** The settings that a change alters. */
 export interface PlannedSettings {
   readonly settings: readonly string[]
   /** A sentence for each part that could not be compared. */
@@ -57,14 +58,17 @@ function compareSigning({ before, after }: ComparedStates): readonly string[] {
   })
 }
 
-/** Databases are too large for a hash at each compilation. */
+/** Compares the geo databases of both states. They are too large for a hash at each compilation. */
 function compareDatabases({ databases: [were, are] }: ComparedStates): readonly string[] {
   return are.some((is, i) => were[i] !== undefined && !isSameDatabase(were[i], is))
     ? ['geo.databases: content changed']
     : []
 }
 
-/** The included database has several paths: the later threads of a server run from its own copy of the program. */
+/**
+ * Whether two summaries describe one database. The included database has several paths: the later threads of a server run from its own copy
+ * of the program.
+ */
 function isSameDatabase(was: DatabaseSummary, is: DatabaseSummary): boolean {
   if (was.file === is.file || (isDefaultDatabase(was.file) && isDefaultDatabase(is.file)))
     return was.builtAt === is.builtAt

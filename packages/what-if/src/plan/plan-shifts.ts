@@ -32,7 +32,7 @@ export function planShifts(
   return all.sort((a, b) => b.moved - a.moved)
 }
 
-/** By site, then by address: the share of the site's clients. */
+/** The share of a site's clients that each address gets: by site, then by address. */
 type Splits = ReadonlyMap<string, ReadonlyMap<string, number>>
 
 type Shift = Pick<PlannedShiftBody, 'site' | 'moved' | 'endpoints' | 'endpointsLeftOut' | 'isForAll'>
@@ -67,7 +67,7 @@ function splitReader({ snapshot, configuration }: Side, service: Service, family
   }
 }
 
-/** Shares are rounded to millionths, so that errors of rounding are no shift. */
+/** The resolution of shares. They are rounded to millionths, so that errors of rounding are no shift. */
 const STEPS = 1e6
 
 /** For each site, the largest shift of any class. */
@@ -110,7 +110,10 @@ function shiftBetween(site: string, was: ReadonlyMap<string, number>, is: Readon
 
 const ENDPOINTS_MAX = 20
 
-/** A change that only orders the sites differently, or adds one, needs no decisions: it may concern a thousand services. */
+/**
+ * Whether clients may shift within a site. A change that only orders the sites differently, or adds one, needs no decisions: it may concern
+ * a thousand services.
+ */
 function canShift(before: Side, was: Service, after: Side, is: Service): boolean {
   const drawOf = ({ steps, answers, minAnswers }: Service): string =>
     [answers, minAnswers, allSteps(steps).flatMap(({ kind }) => (DRAWS.has(kind) ? kind : []))].join()

@@ -37,7 +37,10 @@ export async function planUndone(
   return changes.filter((line) => back.has(line) && !further.has(line))
 }
 
-/** A list of addresses is one setting, so endpoints get lines of their own: two people may edit the same pool. */
+/**
+ * Lists the differences between two versions, in words. A list of addresses is one setting, so endpoints get lines of their own: two people
+ * may edit the same pool.
+ */
 function listChanges(from: Version, to: Version): readonly string[] {
   const were = endpointsOf(from)
   const are = endpointsOf(to)
@@ -53,7 +56,7 @@ function listSettings(from: Version, to: Version): readonly string[] {
   return compareSettings(from.configuration.settings, to.configuration.settings, false)
 }
 
-/** The endpoints of sources come and go without a change of the files. */
+/** The ids of the endpoints in the files. Those of sources come and go without a change of the files. */
 function endpointsOf({ configuration }: Version): ReadonlySet<string> {
   return new Set(configuration.endpoints.flatMap(({ endpoint }) => (endpoint.source === undefined ? endpoint.id : [])))
 }

@@ -146,7 +146,7 @@ function noteSecretLeaks(after: Configuration, added: readonly AddedEndpoint[]):
     )
 }
 
-/** `apply` refuses to remove a team that has files, unless it is overruled. */
+/** Notes on the teams that the change removes. `apply` refuses to remove a team that has files, unless it is overruled. */
 function noteRemovedTeams(
   after: Configuration,
   before: Configuration,
@@ -217,7 +217,7 @@ function compare(
   }
 }
 
-/** Only what this change orphans. An override that had no endpoint before counts if it now loses what it names, too. */
+/** The orphans that this change makes. An override that had no endpoint before counts if it now loses what it names, too. */
 function planOrphans(
   before: Configuration,
   after: Configuration,
@@ -232,7 +232,10 @@ function planOrphans(
     .map(({ kind, name, message }) => ({ kind, name, message }))
 }
 
-/** The folder of secrets and the resolvers are those of the running server, whatever the candidate says. */
+/**
+ * The options for the probes of a plan. The folder of secrets and the resolvers are those of the running server, whatever the candidate
+ * says.
+ */
 function proberOf({ health: { localDir }, server: { resolvers } }: Configuration, { now }: Clock): ProbeTargets {
   return async (targets) => {
     const { probeOnce } = await import('@windrose/agent')

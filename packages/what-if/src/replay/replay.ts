@@ -71,7 +71,7 @@ class ReplayedSide {
     this.#dryRun = new DryRun(snapshot)
   }
 
-  /** `name` identifies a name and type. */
+  /** The answer to a question. `name` identifies a name and type. */
   answer(question: ComposedQuestion, name: string): ReplayedAnswer {
     const { key, scope = null } = this.#dryRun.source(question)
     const known = this.#known.get(`${name} ${key}`)
@@ -163,11 +163,11 @@ function questionKey({ qname, qtype }: RecordedQuery): string {
 /** The possible answers to a question: sets of records, regardless of their order, with the share of each. */
 interface AnswerSets {
   readonly rcode: string
-  /** Largest share first. */
+  /** The sets of records, the largest share first. */
   readonly records: readonly { readonly share: number; readonly set: readonly string[] }[]
   /** The smallest TTL of the records; null if there are none. */
   readonly ttl: number | null
-  /** Equal for answers with equal records and shares. */
+  /** A key that is equal for answers with equal records and shares. */
   readonly recordsKey: string
 }
 
@@ -207,7 +207,7 @@ function formatSet({ answers, authorities }: Message): readonly string[] {
     .sort()
 }
 
-/** Sums of the same shares in another order differ by less than this. */
+/** Rounds a share, so that sums of the same shares in another order are equal. */
 function roundShare(share: number): number {
   return Math.round(share * 1e9) / 1e9
 }

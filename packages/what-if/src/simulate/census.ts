@@ -19,7 +19,7 @@ export type CountedFamilies = Partial<Record<4 | 6, ClientCount & { readonly nam
 export interface WeighedMoves {
   readonly by: Weight
   readonly sums: MoveSums
-  /** Only if population had to divide recent queries: the share of those that may move. */
+  /** The share of recent queries that may move. It is set only if they had to be divided by population. */
   readonly queriesAtMost?: number
   /** The clients of each country that move, as a share of all. Queries are assigned to countries by population. */
   readonly movedByCountry: () => ReadonlyMap<string, number>
@@ -27,7 +27,7 @@ export interface WeighedMoves {
 
 type Counted = Pick<SidedService, 'side' | 'service'>
 
-/** The one count of clients, for plans, simulations and drains. It walks the world once for all services, and only when asked. */
+/** Counts clients for plans, simulations and drains. It walks the world once for all services, and only when asked. */
 export class Census {
   readonly counted: CountedFamilies
   readonly #openSpace: () => ClientSpace
@@ -80,7 +80,7 @@ export class Clients {
     return this.#counted[family]
   }
 
-  /** Includes clients without weight, such as private networks. IPv6 takes most of the time, so it comes last. */
+  /** Whether any client moves, also one without weight, such as a private network. IPv6 takes most of the time, so it comes last. */
   anyMove(moves: ServiceMoves): boolean {
     const isMoved = ({ before, after }: ClassCount): boolean => moves.moved(before, after) > 0
     return (!this.#isSameMap && this.#pairsOf(4).some(isMoved)) || this.classPairs().some(isMoved)
@@ -114,7 +114,7 @@ export class Clients {
     return { by: weighed.by, sums, movedByCountry, ...(isSplit && { queriesAtMost: this.#mostMoved(moves, recent) }) }
   }
 
-  /** All queries of a class may come from those of its clients that move most. */
+  /** The largest share of recent queries that may move. All queries of a class may come from those of its clients that move most. */
   #mostMoved(moves: ServiceMoves, recent: Float64Array): number {
     const most = new Float64Array(recent.length)
     for (const { before, after } of [...this.#pairsOf(4), ...this.#pairsOf(6)]) {
@@ -125,7 +125,7 @@ export class Clients {
     )
   }
 
-  /** The same, but without countries where no client is located: the shares then need no database. */
+  /** Like `weigh`, but without countries where no client is located: the shares then need no database. */
   weighBriefly(moves: ServiceMoves, recent: Float64Array | undefined): WeighedMoves {
     if (this.#maps.some((map) => map !== undefined)) return this.weigh(moves, recent)
     return {

@@ -4,12 +4,12 @@ import { EMBEDDING_PREFIXES, type Prefix, SPECIAL_PURPOSE } from '@windrose/ip'
 /** The locations of all clients in the databases. */
 export interface ClientSpace {
   readonly places: NumberedSpace
-  /** By place number: an index into `countries`, or one of the constants below. */
+  /** The region of each place: an index into `countries`, or one of the constants below. */
   readonly regions: Int32Array
   /** ISO 3166-1 alpha-2 codes. */
   readonly countries: readonly string[]
   readonly cells: PlaceCells
-  /** Absent if no database has AS numbers. */
+  /** The autonomous systems; absent if no database has AS numbers. */
   readonly networks: AllNetworks | undefined
 }
 
@@ -21,6 +21,7 @@ export const EMBEDDING: number = -2
 /** The code for places without a country in the databases. */
 const NO_COUNTRY = '??'
 
+/** Builds the client space from a place map. */
 export function clientSpace(map: PlaceMap, networks: AllNetworks | undefined): ClientSpace {
   const { places } = map
   const countries: string[] = []
@@ -65,7 +66,7 @@ interface PlaceCells {
   readonly ofPlace: Int32Array
 }
 
-/** About 330 km: finer than the included database, and a few thousand cells for the largest one. */
+/** The side of a cell: about 330 km. That is finer than the included database, and gives a few thousand cells for the largest one. */
 const CELL_DEGREES = 3
 
 /** Groups places into the cells that maps draw as regions. `countryOf` has the country of each place. */

@@ -8,7 +8,7 @@ import type { Side } from '../side.ts'
 import type { ComparedSides } from './measure-demand.ts'
 import type { ComparedService } from './simulate-service.ts'
 
-/** Finds the requested services in both states. A wrong question gives a sentence. */
+/** Finds the requested services in both states, or says what is wrong with the question. */
 export function compareServices(
   { service, name, type }: Pick<WhatIf, 'service' | 'name' | 'type'>,
   { before, after }: ComparedSides,

@@ -39,7 +39,10 @@ export function countClasses(
   }
 }
 
-/** A client in special-purpose space is located by its resolver, whose location is unknown here too. */
+/**
+ * The class of a district in a client map. A client in special-purpose space is located by its resolver, whose location is unknown here
+ * too.
+ */
 function classIn(map: ClientMap | undefined, district: number): number {
   const number = map?.classOf[district] ?? 0
   return number === SPECIAL_CLASS ? 0 : number

@@ -9,7 +9,7 @@ export const UNIT_LENGTH = { 4: 24, 6: 48 } as const
 
 /** The number of clients with one combination of classes, or of districts, before and after. */
 export interface ClassCount {
-  /** 0 if a state has no client map. */
+  /** The class or district before the change; 0 if that state has no client map. */
   readonly before: number
   readonly after: number
   /** Number of /24s or /48s. A longer prefix counts as a fraction. */
@@ -23,7 +23,7 @@ export interface CountedRegion extends Coordinates {
 
 /** The number of clients by class. */
 export interface ClientCount {
-  /** By index into the space's countries. */
+  /** The clients of each country, by index into the space's countries. */
   readonly countries: readonly (readonly ClassCount[])[]
   /** The same clients by cell, as far as they have coordinates. */
   readonly regions: readonly (readonly CountedRegion[])[]
@@ -150,7 +150,7 @@ class ClassPairs {
   }
 }
 
-/** Numbers of districts and of classes have 24 bits. */
+/** The bound for the numbers of districts and of classes, which have 24 bits. */
 export const CLASSES: number = 2 ** 24
 
 /** Units by pair and group (a network or a cell). Neighbours mostly have the same ones, so the last row is cached. */

@@ -16,7 +16,7 @@ export interface ComparedSides {
 /** The demand in recorded queries. */
 export interface Demand {
   readonly body: DemandBody
-  /** By the name of the service that answers before the change, or otherwise after it. */
+  /** The moves of each service, by the name of the service that answers before the change, or otherwise after it. */
   readonly services: ReadonlyMap<string, MoveSums>
 }
 

@@ -71,7 +71,7 @@ export class MoveSums {
   }
 }
 
-/** More than there are numbers of sites. */
+/** A bound above all site numbers, to pack two into one key. */
 const SITES = 2 ** 20
 
 /** Sorts by size, and equal ones by name, so that the output is stable. */

@@ -12,7 +12,7 @@ export function openCensus({ geo }: Configuration, geographies: Geographies, cou
   }, counted)
 }
 
-/** The result, or why a database cannot be used. */
+/** Runs `compute`, and returns its result, or why a database cannot be used. */
 export function orRefusal<Result>(compute: () => Result): Result | CompileRefusal {
   try {
     return compute()

@@ -19,7 +19,7 @@ import { unitsOf } from './weigh-clients.ts'
 export interface CountedClients {
   readonly body: Omit<ClientsBody, 'loads'>
   readonly counted: CountedFamilies
-  /** What a drain moves, of all services: a site serves them all. */
+  /** The clients of all services that a drain moves: a site serves them all. */
   readonly moved: readonly MovedService[]
 }
 

@@ -25,7 +25,7 @@ export class ServiceKinds {
     this.#recent = recent
   }
 
-  /** Equal for pairs with the same moves and weights. Undefined stands for a service that this state does not have. */
+  /** A key that is equal for pairs with the same moves and weights. Undefined stands for a service that this state does not have. */
   of(was: Service | undefined, is: Service | undefined): string {
     const weighedBy = was !== undefined && this.#recent?.has(was.name) ? was.name : ''
     return [was && this.#before.of(was), is && this.#after.of(is), was?.name === is?.name, weighedBy].join()
@@ -83,7 +83,10 @@ function separatesSites({ steps, pools }: Service): boolean {
   )
 }
 
-/** Where sites never share a tier, a weight that all endpoints of a pool have changes nothing. */
+/**
+ * The service without weights that make no difference. Where sites never share a tier, a weight that all endpoints of a pool have changes
+ * nothing.
+ */
 function withoutSiteWeights(service: Service): Service {
   const pools = service.pools.map((pool) => {
     const isEven = pool.endpoints.every(({ weight }) => weight > 0 && weight === pool.endpoints[0]!.weight)

@@ -73,7 +73,7 @@ interface KnownMoves {
   readonly moved: number
 }
 
-/** More than there are classes. */
+/** A bound above all outcome numbers, to pack two into one key. */
 const OUTCOMES = 2 ** 24
 
 interface NumberedOutcome {
@@ -85,7 +85,10 @@ class ClassOutcomes {
   readonly #sided: SidedService
   readonly #family: Family
   readonly #byClass: Map<number, NumberedOutcome> = new Map()
-  /** Classes that one pool serves share their variants, and the table of a large pool takes long to read. */
+  /**
+   * The outcomes by their list of variants. Classes that one pool serves share their variants, and the table of a large pool takes long to
+   * read.
+   */
   readonly #byVariants: WeakMap<object, NumberedOutcome> = new WeakMap()
   /** The distinct results. */
   readonly #distinct: Map<string, NumberedOutcome> = new Map()

@@ -17,7 +17,7 @@ export interface ComparedService {
   readonly after: SidedService
   /** Its recent queries, by class number before the change. */
   readonly recent?: Float64Array | undefined
-  /** Leaves out countries and networks, which are nearly all of the work and of the result. */
+  /** Whether to leave out countries and networks, which are nearly all of the work and of the result. */
   readonly isBrief?: boolean
 }
 
@@ -95,5 +95,5 @@ interface SummedFamilies {
   readonly ipv6: MoveSums
 }
 
-/** A large database has a great many networks; list only as many as are useful to an operator. */
+/** The most networks that a simulation lists. A large database has far more than are useful to an operator. */
 const NETWORKS_MAX = 1000

@@ -15,8 +15,8 @@ import { SiteNumbers } from './site-numbers.ts'
 type SimulatedClients = Pick<SimulationBody, 'type' | 'sites' | 'services' | 'demand'>
 
 /**
- * Computes where the clients of services go in two states. It is a pure function, and exact: each class is decided once, and its
- * clients are counted, not sampled. A wrong question gives a sentence.
+ * Computes where the clients of services go in two states, or says what is wrong with the question. It is a pure function, and exact: each
+ * class is decided once, and its clients are counted, not sampled.
  */
 export function simulate(
   before: Side,
@@ -60,7 +60,7 @@ export function simulate(
   return { type: asked.type, sites: sitesOf(before, after), services, demand: demand?.body ?? null }
 }
 
-/** The countries of a service take 80 kB of JSON. With more services than this, only so many kinds have them, each once. */
+/** The most kinds of services whose countries a simulation lists. Those of one service take 80 kB of JSON. */
 const DETAILED_MAX = 200
 
 const NO_QUERIES = { units: 0, before: [], after: [], moved: 0, moves: [] } as const

@@ -13,7 +13,7 @@ export class SiteNumbers {
     return ({ index }) => byEndpoint[index]!
   }
 
-  /** Null for clients that get no address. */
+  /** The name of a site; null for clients that get no address. */
   name(number: number): string | null {
     return this.names[number] ?? null
   }

@@ -11,7 +11,7 @@ export interface CountryClasses {
 /** Clients in another unit than networks: queries or people. */
 export interface WeighedClients {
   readonly by: Weight
-  /** In the order of the countries that were weighed. */
+  /** The clients of each country, in the order of the countries that were weighed. */
   readonly countries: readonly (readonly ClassCount[])[]
   /** All clients, with those that are in no country. */
   readonly all: readonly ClassCount[]
@@ -19,7 +19,7 @@ export interface WeighedClients {
 
 /** The recent queries of a service, and what is needed to follow them into the state after a change. */
 export interface RecentQueries {
-  /** By class number before the change. */
+  /** The number of queries, by class number before the change. */
   readonly counts: Float64Array
   /**
    * Networks of classes that no country has, such as private ones; the first list with the class counts. Undefined if both
@@ -56,10 +56,13 @@ export function weighClients(countries: readonly CountryClasses[], queries?: Rec
   return { by: 'queries', countries: inCountries, all: [...inCountries, ...outside, rest].flat() }
 }
 
-/** All services of a client map weigh the same countries. */
+/** The memoized weights by population. All services of a client map weigh the same countries. */
 const populations = new WeakMap<readonly CountryClasses[], WeighedClients>()
 
-/** Networks in a country of unknown population count as average ones. If no population is known, networks are counted. */
+/**
+ * Weighs the networks of each country by its population. Networks in a country of unknown population count as average ones. If no
+ * population is known, networks are counted.
+ */
 function byPopulation(countries: readonly CountryClasses[]): WeighedClients {
   const known = countries.filter(({ country, classes }) => Object.hasOwn(POPULATIONS, country) && classes.length > 0)
   const people = known.reduce((sum, { country }) => sum + POPULATIONS[country]!, 0)
@@ -71,6 +74,7 @@ function byPopulation(countries: readonly CountryClasses[]): WeighedClients {
   return { by: people === 0 ? 'networks' : 'population', countries: weighed, all: weighed.flat() }
 }
 
+/** The number of clients in all of these classes together. */
 export function unitsOf(classes: readonly ClassCount[]): number {
   return classes.reduce((sum, { units }) => sum + units, 0)
 }

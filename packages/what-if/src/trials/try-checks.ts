@@ -144,7 +144,7 @@ export function newTargets(before: Configuration, after: Configuration): readonl
   return [...groups.values()]
 }
 
-/** A target without any name left does not count: no client is steered to it. */
+/** Whether a check no longer asks for one of its names. A target without any name left does not count: no client is steered to it. */
 function losesName({ check: before }: ProbeTarget, { check: after }: ProbeTarget): boolean {
   if (!('impliedHosts' in before && 'impliedHosts' in after)) return false
   return before.impliedHosts?.some((host) => !after.impliedHosts?.includes(host)) === true

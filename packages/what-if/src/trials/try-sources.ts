@@ -13,6 +13,7 @@ export type ReadSource = (
   declared: DeclaredSource,
 ) => Promise<{ readonly endpoints: readonly Listed[] } | { readonly problem: string }>
 
+/** What a plan has read from new or changed sources. */
 export interface TriedSources {
   readonly sources: readonly PlannedSourceBody[]
   /** The endpoints of all sources after the change. */
@@ -71,7 +72,10 @@ function keyOf({ service, site, source }: Pick<AddedEndpoint, 'service' | 'site'
   return `${service}/${site}/${source}`
 }
 
-/** As the server would read them. A candidate in another folder is meant to replace the present file, so its relative paths move. */
+/**
+ * The sources that a change adds or alters, as the server would read them. A candidate in another folder is meant to replace the present
+ * file, so its relative paths move.
+ */
 export function changedSources(before: Configuration, after: Configuration): readonly DeclaredSource[] {
   const from = dirname(resolve(after.file))
   const to = dirname(resolve(before.file))
@@ -85,7 +89,7 @@ export function changedSources(before: Configuration, after: Configuration): rea
   })
 }
 
-/** Sources that are not read in time have no result. */
+/** Reads sources within the time limit. Those that take longer have no result. */
 async function readInTime(
   sources: readonly DeclaredSource[],
   read: ReadSource,

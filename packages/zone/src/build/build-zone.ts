@@ -23,7 +23,7 @@ export interface ZoneSource
     Partial<Pick<Zone, 'isSigned' | 'children' | 'key'>> {
   /** Where the configuration defines the zone: the position of problems that do not belong to a record. */
   readonly position: Position
-  /** With it, `build` gives each host such an `_acme-challenge` name. They follow the others in `steered`. */
+  /** With it, `build` gives each host an `_acme-challenge` name with these settings. They follow the others in `steered`. */
   readonly everyChallenge?: Omit<SteeredName, 'owner'> | undefined
 }
 
@@ -95,7 +95,7 @@ export class ZoneBuilder {
     return this.#compile(findOcclusion(tree))
   }
 
-  /** In place of `build`, if records are missing: only the warnings of duplicates and of different TTLs. */
+  /** Ends the build in place of `build`, if records are missing. Returns only the warnings of duplicates and of different TTLs. */
   abandon(): readonly Problem[] {
     return settleTree(this.#growTree([]))
   }
@@ -153,7 +153,10 @@ function settleTree(tree: ZoneTree): Problem[] {
   return problems
 }
 
-/** A quick test, without making objects. False if the RRset needs the full one. */
+/**
+ * Whether an RRset surely has one TTL and no duplicates. It is a quick test, without making objects: false means that the RRset needs the
+ * full one.
+ */
 function isSettled({ table, rows }: ZoneTree, first: number, end: number): boolean {
   if (end - first > PAIRWISE_MAX) return false
   for (let one = first + 1; one < end; one++) {

@@ -16,7 +16,7 @@ export class NameTable {
   #octets: Uint8Array
   #view: DataView
   #used: number
-  /** A node in each slot, or 0: the apex is not entered. */
+  /** A hash table of the names: a node in each slot, or 0. The apex is not entered. */
   #index: Int32Array = new Int32Array(slotsFor(64))
 
   /** Memory for `expected` names is reserved, which costs nothing until it is written. */

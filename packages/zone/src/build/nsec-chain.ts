@@ -8,7 +8,7 @@ import { grown } from './grow.ts'
 
 /** The NSEC chain of a signed zone. */
 export interface Chain {
-  /** In canonical order. */
+  /** Its nodes, in canonical order. */
   readonly nodes: Int32Array
   /** The CanonicalKey of each node of the zone, one after the other; empty for nodes that are not in the chain. */
   readonly keys: Uint8Array
@@ -74,5 +74,5 @@ function typesOf({ tree, occluders }: CheckedZone, node: number): number[] {
   return rtypes
 }
 
-/** 256 windows of 34 octets. */
+/** The longest type bitmap: 256 windows of 34 octets. */
 const BITMAP_OCTETS_MAX = 8704

@@ -104,7 +104,7 @@ export class RecordTable {
 
 const ROW_WORDS = 6
 const NODE = 0
-/** The type in the lower half, the octets of the rdata in the upper one. */
+/** The word of a row that has the type in its lower half, and the length of the rdata in its upper one. */
 const TYPE_AND_LENGTH = 1
 const TTL = 2
 const RDATA = 3

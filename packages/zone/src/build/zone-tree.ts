@@ -10,7 +10,7 @@ import type { RecordTable } from './record-table.ts'
 export class ZoneTree {
   readonly names: NameTable
   readonly table: RecordTable
-  /** By node. */
+  /** The steered names of each node. */
   readonly steered: ReadonlyMap<number, readonly SteeredName[]>
   /** The nodes that are the apexes of other served zones. */
   readonly children: ReadonlySet<number>

@@ -40,6 +40,7 @@ export function occludingRecord({ tree, occluders }: CheckedZone, node: number):
   return tree.recordsOfType(node, occluders.get(node) === 'cut' ? Rtype.NS : Rtype.DNAME)[0]!
 }
 
+/** Names what hides a name, for messages. */
 export function formatOccluder(occluder: Occluder | undefined): string {
   return occluder === 'cut' ? 'zone cut' : 'DNAME'
 }

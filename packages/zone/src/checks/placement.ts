@@ -6,7 +6,10 @@ import { standsBesideCname } from '../lookup/lookup.ts'
 import type { CheckedZone } from './occlusion.ts'
 import { formatTypes, refuse, warn } from './zone-problem.ts'
 
-/** One SOA record at the apex and none elsewhere; NS records at the apex (RFC 1034 section 4.2.1, RFC 1035 5.2). */
+/**
+ * Checks that there is one SOA record at the apex and none elsewhere, and that the apex has NS records (RFC 1034 section 4.2.1, RFC 1035
+ * 5.2).
+ */
 export function checkApex(tree: ZoneTree, position: Position): Problem[] {
   const apex = formatName(tree.owner(APEX))
   const soas = tree.recordsOfType(APEX, Rtype.SOA)
@@ -51,7 +54,7 @@ function suffix(apex: string): string {
   return apex === '.' ? '' : apex
 }
 
-/** A CNAME is alone at its name (RFC 1034 section 3.6.2), a DNAME alone of its type (RFC 6672 2.4). */
+/** Checks that a CNAME is alone at its name (RFC 1034 section 3.6.2), and a DNAME alone of its type (RFC 6672 2.4). */
 export function checkCnames(tree: ZoneTree): Problem[] {
   const crowded = (rtype: number): number[] => tree.nodesWith(rtype).filter((node) => tree.size(node) > 1)
   return [

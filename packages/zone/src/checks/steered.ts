@@ -22,7 +22,7 @@ export function siftSteered(
   return { steered: steered.filter(({ owner }) => isWithin(owner, apex)), problems }
 }
 
-/** A steered name must be steered only once, must not have addresses or a CNAME of its own, and must not be delegated. */
+/** Checks the steered names. Each must be steered only once, must not have addresses or a CNAME of its own, and must not be delegated. */
 export function checkSteered(zone: CheckedZone): Problem[] {
   const { tree, occluders, hiddenBy } = zone
   return [...tree.steered].flatMap(([node, names]) => {

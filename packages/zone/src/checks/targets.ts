@@ -29,7 +29,10 @@ export function checkTargets(zone: CheckedZone): Problem[] {
 
 const HOSTS: ReadonlySet<number> = new Set([Rtype.NS, Rtype.MX, Rtype.SRV])
 
-/** `cdn.example.net` without its final dot is a name of this zone, below a `net` that the zone does not have. */
+/**
+ * Warns of a target that probably lacks its final dot. `cdn.example.net` without its final dot is a name of this zone, below a `net` that
+ * the zone does not have.
+ */
 function checkRelative({ tree }: CheckedZone, { rtype, rdata, position }: FileRr): Problem | undefined {
   const target = nameInRdata(rtype, rdata)
   const below = (target?.length ?? 0) - tree.names.length(APEX)
@@ -48,7 +51,7 @@ function checkRelative({ tree }: CheckedZone, { rtype, rdata, position }: FileRr
 
 const TOP_LEVEL = /^(?:[a-z]{2}|com|net|org|edu|gov|info|biz|app|dev|cloud|goog|aws)\./i
 
-/** A name server in this zone must have an address; one inside a delegated zone must have glue. */
+/** Checks that a name server in this zone has an address, and that one inside a delegated zone has glue. */
 function checkNameServer(zone: CheckedZone, node: number, ns: FileRr): Problem[] {
   const target = nameInRdata(ns.rtype, ns.rdata)
   if (target === undefined) return []
@@ -90,7 +93,7 @@ function checkCname(zone: CheckedZone, record: FileRr): Problem[] {
   ]
 }
 
-/** A steered name gets its addresses from steering. */
+/** Whether a node has addresses. A steered name gets them from steering. */
 function hasAddress(tree: ZoneTree, node: number): boolean {
   return tree.steered.has(node) || tree.has(node, Rtype.A) || tree.has(node, Rtype.AAAA)
 }

@@ -41,6 +41,7 @@ export function copyBlock({ words, octets }: Block, buffer?: ArrayBufferLike, of
   return copy
 }
 
+/** Packs blocks into a list that can be sent to a thread. */
 export function listBlocks(blocks: readonly Block[]): BlockList {
   const buffers = new Map<ArrayBufferLike, number>()
   const table = new Int32Array(new SharedArrayBuffer(4 * ENTRY_WORDS * blocks.length))
@@ -53,6 +54,7 @@ export function listBlocks(blocks: readonly Block[]): BlockList {
   return { buffers: [...buffers.keys()], table }
 }
 
+/** The number of blocks in a list. */
 export function blockCount({ table }: BlockList): number {
   return table.length / ENTRY_WORDS
 }
@@ -69,7 +71,7 @@ export class Blocks {
     this.#opened = new Array(this.count).fill(undefined)
   }
 
-  /** Allocates only the first time. */
+  /** The block at an index. It allocates only the first time. */
   at(index: number): Block {
     return this.#opened[index] ?? this.#open(index)
   }

@@ -35,10 +35,12 @@ import {
   type ZoneImage,
 } from './layout.ts'
 
+/** The number of names in a zone. */
 export function nodeCount(image: ZoneImage): number {
   return image.words[HEADER_NODES]!
 }
 
+/** The number of RRsets in a zone. */
 export function rrsetCount(image: ZoneImage): number {
   return image.words[HEADER_RRSETS]!
 }
@@ -116,11 +118,12 @@ export function nodeRrset(image: ZoneImage, node: number, rtype: number): number
   return -1
 }
 
+/** The type of an RRset. */
 export function rrsetType(image: ZoneImage, rrset: number): number {
   return rrsetWord(image, rrset, RRSET_TYPE)
 }
 
-/** Seconds, at most 2^31 - 1. */
+/** The TTL of an RRset in seconds, at most 2^31 - 1. */
 export function rrsetTtl(image: ZoneImage, rrset: number): number {
   return rrsetWord(image, rrset, RRSET_TTL)
 }
@@ -130,6 +133,7 @@ export function rrsetSize(image: ZoneImage, rrset: number): number {
   return rrsetWord(image, rrset, RRSET_SIZE)
 }
 
+/** The node that owns an RRset. */
 export function rrsetNode(image: ZoneImage, rrset: number): number {
   return rrsetWord(image, rrset, RRSET_NODE)
 }
@@ -139,7 +143,7 @@ export function rrsetHashA({ words }: ZoneImage, rrset: number): number {
   return words[words[HEADER_HASH_TABLE]! + rrset * HASH_WORDS]!
 }
 
-/** The second half. */
+/** The second half of the RrsetHash of an RRset in a signed zone. */
 export function rrsetHashB({ words }: ZoneImage, rrset: number): number {
   return words[words[HEADER_HASH_TABLE]! + rrset * HASH_WORDS + 1]!
 }
@@ -154,6 +158,7 @@ export function rdataLength(image: ZoneImage, rrset: number, i: number): number 
   return rdataStart(image, rrset, i + 1) - rdataStart(image, rrset, i)
 }
 
+/** One word of a node's entry, such as NODE_OWNER. */
 export function nodeWord(image: ZoneImage, node: number, word: number): number {
   return image.words[HEADER_WORDS + node * NODE_WORDS + word]!
 }

@@ -15,7 +15,7 @@ import type { Block } from './block.ts'
  */
 export type ZoneImage = Block
 
-/** As long as a node, so that every node starts at a cache line. */
+/** The length of the header. It is as long as a node, so that every node starts at a cache line. */
 export const HEADER_WORDS = 16
 export const HEADER_NODES = 0
 export const HEADER_RRSETS = 1
@@ -27,7 +27,7 @@ export const HEADER_RRSET_TABLE = 4
 export const HEADER_RDATA_TABLE = 5
 export const HEADER_INDEX = 6
 export const HEADER_CHAIN_TABLE = 7
-/** 0 if the zone is not signed. */
+/** The number of names in the NSEC chain; 0 if the zone is not signed. */
 export const HEADER_CHAIN_LENGTH = 8
 export const HEADER_HASH_TABLE = 9
 export const HEADER_SOA = 10
@@ -60,7 +60,7 @@ export const NODE_TYPES = 7
 export const NODE_NAME = 8
 export const NODE_NAME_OCTETS = 32
 
-/** Parts of NODE_SHAPE. */
+/** The bits of NODE_SHAPE that hold the length of the name. Its flags follow. */
 export const LENGTH_BITS = 0xff
 export const HAS_CNAME = 0x100
 export const HAS_DNAME = 0x200
@@ -77,7 +77,7 @@ export const RRSET_NODE = 4
 
 export const CHAIN_WORDS = 3
 export const CHAIN_NODE = 0
-/** Offsets of the start and the end of its CanonicalKey. */
+/** The offset of the start of the name's CanonicalKey. */
 export const CHAIN_KEY = 1
 export const CHAIN_KEY_END = 2
 
@@ -85,5 +85,5 @@ export const HASH_WORDS = 2
 
 export const SLOT_WORDS = 2
 export const SLOT_HASH = 0
-/** The node's number; 0 in an empty slot. */
+/** The word of a slot that has the node's number; 0 in an empty slot. */
 export const SLOT_NODE = 1

@@ -11,7 +11,7 @@ export function negativeTtlOf(soa: Rr): number {
   return Math.min(effectiveTtl(soa.ttl), effectiveTtl(seconds))
 }
 
-/** RFC 2181 section 8: a TTL of 2^31 seconds or more counts as 0. */
+/** The TTL as resolvers take it: 2^31 seconds or more count as 0 (RFC 2181 section 8). */
 export function effectiveTtl(ttl: number): number {
   return ttl > TTL_MAX ? 0 : ttl
 }

@@ -20,6 +20,7 @@ export function rrsetRecords(image: ZoneImage, rrset: number, owner: Name = owne
   return records
 }
 
+/** The owner of an RRset, as the file writes it. */
 export function ownerName(image: ZoneImage, rrset: number): Name {
   return nodeName(image, rrsetNode(image, rrset))
 }
@@ -30,6 +31,7 @@ export function nodeName(image: ZoneImage, node: number): Name {
   return image.octets.slice(start, start + nodeLength(image, node))
 }
 
+/** A copy of the rdata of one record of an RRset. */
 export function rdataOf(image: ZoneImage, rrset: number, index: number): Uint8Array {
   const start = rdataStart(image, rrset, index)
   return image.octets.slice(start, start + rdataLength(image, rrset, index))

@@ -7,11 +7,11 @@ import type { QnameScan } from './qname-scan.ts'
  * of a label sorts before them. The key of the apex is empty.
  */
 export class CanonicalKey {
-  /** Twice the length of the longest name is enough. */
+  /** The key. Twice the length of the longest name is enough. */
   readonly octets: Uint8Array = new Uint8Array(512)
   length = 0
 
-  /** `below` is the length of the name whose labels are skipped: for a whole key, the apex. */
+  /** Writes the key of a name. `below` is the length of the name whose labels are skipped: for a whole key, the apex. */
   write(name: QnameScan, below: number): void {
     this.length = 0
     this.#add(name, below, 0)

@@ -85,6 +85,7 @@ export interface Lookup {
 
 const NO_IMAGE: ZoneImage = createBlock(HEADER_WORDS, 0)
 
+/** Makes the object that look-ups write their results into. */
 export function createLookup(): Lookup {
   return {
     kind: Found.outside,
@@ -154,11 +155,11 @@ export function lookupName(zones: ZoneSet, name: Name, qtype: number): Lookup {
 export interface ZoneNode {
   readonly zone: number
   readonly image: ZoneImage
-  /** -1 if the zone does not have the name. */
+  /** The node; -1 if the zone does not have the name. */
   readonly node: number
 }
 
-/** Exactly this name in the zone with the closest apex, even below a zone cut; undefined outside. Not for the hot path. */
+/** Finds exactly this name in the zone with the closest apex, even below a zone cut; undefined outside all zones. Not for the hot path. */
 export function findName(set: ZoneSet, name: Name): ZoneNode | undefined {
   const zones = openZones(set)
   const zone = scanName(name, SCAN) ? zones.closest(SCAN, SCAN.labels) : -1
@@ -175,8 +176,8 @@ export function recordsAt(zones: ZoneSet, name: Name, rtype: number): readonly R
 const SCAN = new QnameScan()
 
 /**
- * A DS record at an apex belongs to the parent's side of the zone cut, where the parent is here too. Below another cut, the direct
- * parent is not on this server: the child then answers for itself (RFC 4035 section 3.1.4.1).
+ * The zone that answers a DS query. A DS record at an apex belongs to the parent's side of the zone cut, where the parent is here too.
+ * Below another cut, the direct parent is not on this server: the child then answers for itself (RFC 4035 section 3.1.4.1).
  */
 function zoneOfDs(zones: Zones, scan: QnameScan, zone: number): number {
   const parent = scan.length === apexLength(zones.image(zone)) ? zones.closest(scan, scan.labels - 1) : -1
@@ -188,14 +189,14 @@ function zoneOfDs(zones: Zones, scan: QnameScan, zone: number): number {
   return isHidden ? zone : parent
 }
 
-/** The node does not answer for the name: the RRset at the node above shows where to go. */
+/** Sets the result to the RRset of a cut or a DNAME above the name, which shows where to go. */
 function divert(image: ZoneImage, node: number, rtype: number, found: Lookup): void {
   found.node = node
   found.rrset = nodeRrset(image, node, rtype)
   found.encloserLength = nodeLength(image, node)
 }
 
-/** The name is this node's own, or it matches this wildcard. */
+/** Sets the result from the node of the name itself, or from the wildcard that it matches. */
 function answerFrom(image: ZoneImage, node: number, qtype: number, found: Lookup): void {
   found.node = node
   // No RRset has the type ANY.
@@ -221,7 +222,7 @@ function answerFrom(image: ZoneImage, node: number, qtype: number, found: Lookup
   found.kind = qtype === Rtype.ANY && nodeRrsetCount(image, node) > 0 ? Found.rrset : Found.nodata
 }
 
-/** The types that a name may have beside a CNAME: those of DNSSEC and dynamic updates (RFC 4035 section 2.5). */
+/** Whether a name may have this type beside a CNAME. These are the types of DNSSEC and dynamic updates (RFC 4035 section 2.5). */
 export function standsBesideCname(rtype: number): boolean {
   return rtype === Rtype.RRSIG || rtype === Rtype.NSEC || rtype === Rtype.KEY
 }

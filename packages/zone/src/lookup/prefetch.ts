@@ -47,5 +47,5 @@ export function prefetchNodes(zones: Zones, numbers: Int32Array, slots: Int32Arr
   }
 }
 
-/** The name is not in the index, or not in its first slot. */
+/** The result for a name that is not in the index, or not in its first slot. */
 export const NO_NODE: number = -0x80000000

@@ -95,7 +95,7 @@ export function openZones(set: ZoneSet): Zones {
 
 const OPENED = new WeakMap<ZoneSet, Zones>()
 
-/** For each apex the apexes whose closest zone above it is. */
+/** For each apex, the apexes of the served zones directly below it. */
 export function childApexes(apexes: readonly Name[]): readonly (readonly Name[])[] {
   const children = new Map(apexes.map((apex) => [nameKey(apex), [] as Name[]]))
   for (const apex of apexes) {
@@ -107,6 +107,7 @@ export function childApexes(apexes: readonly Name[]): readonly (readonly Name[])
   return apexes.map((apex) => children.get(nameKey(apex))!)
 }
 
+/** The number of zones in a set. */
 export function zoneCount({ images }: ZoneSet): number {
   return blockCount(images)
 }

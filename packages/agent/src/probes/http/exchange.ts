@@ -3,20 +3,22 @@ import type { Readable } from 'node:stream'
 import type { Attempt } from '../attempt.ts'
 import type { Keep } from '../reusable-connection.ts'
 
+/** The request of a probe, in any version of HTTP. */
 export interface HttpRequest {
   readonly method: string
   readonly scheme: 'http' | 'https'
   /** The value for the Host header or :authority. */
   readonly host: string
   readonly path: string
-  /** Names in lower case. */
+  /** The headers, with names in lower case. */
   readonly headers: Readonly<Record<string, string>>
   readonly body: string | Buffer | undefined
 }
 
+/** The status and headers of a response. */
 export interface HttpHead {
   readonly status: number
-  /** Names in lower case. */
+  /** The headers, with names in lower case. */
   readonly headers: Readonly<Record<string, string | string[] | number | undefined>>
 }
 

@@ -53,12 +53,12 @@ export function probeGrpc(probing: Probing, check: GrpcCheck): void {
   })
 }
 
-/** HTTP/2 requires header names in lower case (RFC 9113 section 8.2.1). */
+/** The headers of a check, with names in lower case as HTTP/2 requires (RFC 9113 section 8.2.1). */
 function metadataOf({ headers = {} }: GrpcCheck): Record<string, string> {
   return Object.fromEntries(Object.entries(headers).map(([name, value]) => [name.toLowerCase(), value]))
 }
 
-/** In a response without a message, `trailers` are the same as `head`. */
+/** Why a response fails the check; undefined if it passes. In a response without a message, `trailers` are the same as `head`. */
 function objectTo(head: IncomingHttpHeaders, trailers: IncomingHttpHeaders, body: Buffer): string | undefined {
   const status = head[':status' as keyof IncomingHttpHeaders]
   if (Number(status) !== 200) return `status ${status}, expected 200`
@@ -72,7 +72,7 @@ function objectTo(head: IncomingHttpHeaders, trailers: IncomingHttpHeaders, body
 
 const SERVING = 1
 
-/** In the order of their numbers. */
+/** The statuses of a HealthCheckResponse, in the order of their numbers. */
 const SERVING_STATUSES = ['UNKNOWN', 'SERVING', 'NOT_SERVING', 'SERVICE_UNKNOWN']
 
 const GRPC_STATUSES = (
@@ -89,10 +89,10 @@ const HEALTH_CHECK_PATH = '/grpc.health.v1.Health/Check'
 
 const FRAME_HEADER_LENGTH = 5
 
-/** More than any HealthCheckResponse needs, even with fields of future versions. */
+/** The size limit of a HealthCheckResponse. It has room for fields of future versions. */
 const HEALTH_RESPONSE_LIMIT = 4096
 
-/** HealthCheckRequest: field 1 is the service's name. */
+/** Encodes a HealthCheckRequest. Field 1 is the service's name. */
 export function composeHealthRequest(service: string): Buffer {
   const name = Buffer.from(service, 'utf8')
   const message = name.length === 0 ? name : Buffer.concat([Buffer.from([0x0a, ...composeVarint(name.length)]), name])
@@ -101,7 +101,10 @@ export function composeHealthRequest(service: string): Buffer {
   return Buffer.concat([header, message])
 }
 
-/** HealthCheckResponse: field 1 is the status. Returns undefined if the message is invalid, and 0 if the field is missing. */
+/**
+ * Decodes the status of a HealthCheckResponse, which is field 1. Returns undefined if the message is invalid, and 0 if the field is
+ * missing.
+ */
 export function parseHealthResponse(octets: Buffer): number | undefined {
   if (octets.length < FRAME_HEADER_LENGTH || octets[0] !== 0) return undefined
   if (octets.readUInt32BE(1) !== octets.length - FRAME_HEADER_LENGTH) return undefined

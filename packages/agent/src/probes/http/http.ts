@@ -31,7 +31,9 @@ interface Link {
   readonly keep: Keep | undefined
 }
 
-/** An `http` check has no settings for TLS, so after a redirect to https it is as strict as a browser. */
+/**
+ * The settings of TLS after a redirect. An `http` check has no settings for TLS, so after a redirect to https it is as strict as a browser.
+ */
 const VERIFIED: TlsOptions = { verify: true }
 
 function connect(probing: Probing, check: HttpCheck | HttpsCheck, hop: Hop): void {
@@ -186,7 +188,7 @@ function firstRequest(probing: Probing, check: HttpCheck | HttpsCheck): HttpRequ
   }
 }
 
-/** RFC 7617 and RFC 6750. */
+/** The Authorization header of a check (RFC 7617 and RFC 6750). */
 function authorizationOf({ surroundings }: Probing, { auth }: HttpCheck | HttpsCheck): { authorization?: string } {
   if (auth === undefined) return {}
   const secret = surroundings.localFiles.secretOf(auth.scheme === 'bearer' ? auth.tokenFile : auth.passwordFile)

@@ -2,7 +2,7 @@ import type { Socket } from 'node:net'
 import type { HttpExchange, HttpRequest } from './exchange.ts'
 import { Http1Response } from './http1-response.ts'
 
-/** HTTP/1.1 (RFC 9112). */
+/** Sends a request and reads its response in HTTP/1.1 (RFC 9112). */
 export const exchangeHttp1: HttpExchange = (attempt, socket, request, listener) => {
   const connection = request.headers['connection'] ?? (listener.keep === undefined ? 'close' : 'keep-alive')
   // A client that has sent "close" must send no further request (RFC 9112 section 9.6).
@@ -48,7 +48,10 @@ export const exchangeHttp1: HttpExchange = (attempt, socket, request, listener) 
   socket.write(octets)
 }
 
-/** What a server sends to an idle connection, such as a 408, must not be taken for the next response. */
+/**
+ * Closes an idle connection that receives something. What a server sends to an idle connection, such as a 408, must not be taken for the
+ * next response.
+ */
 function closeAtOnce(this: Socket): void {
   this.destroy()
 }

@@ -19,7 +19,7 @@ export class Http1Response {
     this.#method = method
   }
 
-  /** Undefined until it has arrived completely. */
+  /** The status and headers; undefined until they have arrived completely. */
   get head(): HttpHead | undefined {
     return this.#head
   }
@@ -138,7 +138,7 @@ type Framing =
 
 const CR = 13
 const LF = 10
-/** The limit of Chromium, in octets. */
+/** The size limit of a response's head, in octets. It is that of Chromium. */
 const HEAD_MAX = 262_144
 const CHUNK_LINE_MAX = 4096
 const INVALID_CHUNK = { problem: 'malformed HTTP response (invalid chunk size)' }
@@ -162,7 +162,7 @@ function readHead(text: string): HttpHead | undefined {
   }
 }
 
-/** RFC 9112 section 6.3. HTTP/1.0 has no chunks, but some old proxies pass the header on. */
+/** How the end of the body is marked (RFC 9112 section 6.3). HTTP/1.0 has no chunks, but some old proxies pass the header on. */
 function framingOf(
   method: string,
   { status, headers }: HttpHead,

@@ -5,7 +5,7 @@ import { endWithError, isHangUp } from '../error-reason.ts'
 import type { Keep } from '../reusable-connection.ts'
 import { type HttpExchange, type HttpRequest, readBody } from './exchange.ts'
 
-/** HTTP/2 (RFC 9113). */
+/** Sends a request and reads its response in HTTP/2 (RFC 9113). */
 export const exchangeHttp2: HttpExchange = (attempt, socket, request, listener) => {
   const opened = openHttp2Stream(attempt, socket, request)
   if (opened === undefined) return

@@ -55,7 +55,10 @@ export function readRedirect(
 
 const HOST_MAX = 253
 
-/** A site has its name with and without `www`. A probe that has asked for an address learns the name from the redirect. */
+/**
+ * Whether a redirect leaves the site. A site has its name with and without `www`. A probe that has asked for an address learns the name
+ * from the redirect.
+ */
 function isForeign(url: URL, asked: URL): boolean {
   const [name, askedName] = [url, asked].map(({ hostname }) => hostname.replace(/^www\.|\.$|[[\]]/g, ''))
   return name !== askedName && isIP(askedName!) === 0
@@ -74,7 +77,7 @@ function baseOf({ scheme, host, path }: HttpRequest): string {
   return `${scheme}://${host}${path}`
 }
 
-/** 303 changes every method except HEAD to GET. 301 and 302 do so for POST, as in browsers. */
+/** The request that follows a redirect. 303 changes every method except HEAD to GET. 301 and 302 do so for POST, as in browsers. */
 function rewriteMethod(request: HttpRequest, status: number): HttpRequest {
   const { method } = request
   const becomesGet = status === 303 ? method !== 'HEAD' : (status === 301 || status === 302) && method === 'POST'

@@ -1,7 +1,10 @@
 import { type HttpRequestCheck, isGatewayError, OWN_HOST, type ProbeResult } from '@windrose/health'
 import type { ProbeHooks } from '../probing.ts'
 
-/** A search costs a handshake for each name, and some endpoints only ever pass by their address. */
+/**
+ * The probes between two searches for a host name. A search costs a handshake for each name, and some endpoints only ever pass by their
+ * address.
+ */
 const PROBES_PER_SEARCH = 10
 
 /**
@@ -72,7 +75,10 @@ export async function tryHosts(
   return (hasLeft ? await search(names) : undefined) ?? result
 }
 
-/** A server error, a rate limit and a timeout come from an application in trouble, and not from a server that lacks the name. */
+/**
+ * Whether a failure may mean that the server does not know the name. A server error, a rate limit and a timeout come from an application in
+ * trouble, and not from a server that lacks the name.
+ */
 function mayRejectName(result: ProbeResult, { timeoutMs }: HttpRequestCheck): boolean {
   return result.outcome === 'failure' && !result.serverError && !result.isRateLimited && result.durationMs < timeoutMs
 }

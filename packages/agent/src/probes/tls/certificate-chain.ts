@@ -8,7 +8,9 @@ import type { Validity } from './certificate-dates.ts'
 export class Chains {
   readonly #readAuthorities: () => readonly Authority[]
   #authorities: readonly Authority[] | undefined
-  /** By the fingerprints of the certificates. Parsing them and checking signatures would double the cost of a handshake. */
+  /**
+   * A cache of terms, by the fingerprints of the certificates. Parsing them and checking signatures would double the cost of a handshake.
+   */
   readonly #terms = new Map<string, readonly Term[]>()
 
   constructor(readAuthorities: () => readonly Authority[]) {
@@ -52,7 +54,10 @@ export class Chains {
   }
 }
 
-/** Like OpenSSL, takes a trusted issuer before one that was sent, and stops there. So an unused cross-signature is left out. */
+/**
+ * Builds the chain from the sent certificates to a trusted authority. Like OpenSSL, takes a trusted issuer before one that was sent, and
+ * stops there. So an unused cross-signature is left out.
+ */
 export function buildChain(
   sent: readonly X509Certificate[],
   authorities: readonly Authority[],
@@ -99,7 +104,7 @@ function hasIssued(issuer: X509Certificate, certificate: X509Certificate): boole
   return certificate.checkIssued(issuer) && certificate.verify(issuer.publicKey)
 }
 
-/** The whole subject, if it has no common name. */
+/** The common name of a certificate, or its whole subject if it has none. */
 export function commonNameOf({ subject = '' }: X509Certificate): string {
   return /^CN=(.*)$/m.exec(subject)?.[1] ?? subject
 }

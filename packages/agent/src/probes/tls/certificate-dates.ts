@@ -7,19 +7,21 @@ export interface Validity {
   readonly to: number
 }
 
+/** The prober's time, and whether it can be trusted. */
 export interface ProberClock {
-  /** Epoch milliseconds. */
+  /** The time in epoch milliseconds. */
   readonly timeMs: number
   /** Whether the clocks of other processes contradict it. */
   readonly isDoubted: boolean
 }
 
-/** With the outcome `success`, the probe goes on and is degraded. */
+/** The result of checking a certificate's dates. With the outcome `success`, the probe goes on and is degraded. */
 export interface DatesResult {
   readonly outcome: 'success' | 'failure' | 'inconclusive'
   readonly reason: string
 }
 
+/** Whether the prober's clock is contradicted by others, or shows a time that has certainly passed. */
 export function isClockWrong({ timeMs, isDoubted }: ProberClock): boolean {
   return isDoubted || timeMs < NOT_BEFORE_MS
 }
@@ -48,6 +50,7 @@ export function checkDates({ from, to }: Validity, clock: ProberClock, replyMs: 
 
 const WRONG_CLOCK = 'the prober\u2019s clock is wrong'
 
+/** The result while a wrong clock prevents the check of a certificate. */
 export const UNKNOWN_DATES: DatesResult = {
   outcome: 'inconclusive',
   reason: `${WRONG_CLOCK}: the certificate cannot be checked`,

@@ -11,7 +11,10 @@ export interface Term {
   readonly authority: string | undefined
 }
 
-/** Like `checkServerIdentity`. As in curl, a certificate without alternative names may have an address as its common name. */
+/**
+ * Checks that a certificate is for a name, like `checkServerIdentity`. As in curl, a certificate without alternative names may have an
+ * address as its common name.
+ */
 export function checkName(name: string, certificate: PeerCertificate): Error | undefined {
   const isOwnAddress = isIP(name) !== 0 && certificate.subjectaltname === undefined && certificate.subject?.CN === name
   return isOwnAddress ? undefined : checkServerIdentity(name, certificate)
@@ -78,7 +81,7 @@ function formatNames(certificate: Pick<PeerCertificate, 'subject' | 'subjectaltn
   return formatFirst(names, 3)
 }
 
-/** `2026-05-03`, in UTC. */
+/** Formats a time as its day in UTC: `2026-05-03`. */
 export function formatDay(timeMs: number): string {
   return new Date(timeMs).toISOString().slice(0, 10)
 }

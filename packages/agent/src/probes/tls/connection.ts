@@ -131,7 +131,7 @@ interface Seen {
   chain: DetailedPeerCertificate | undefined
 }
 
-/** The socket keeps this function, so it must not be made where the probe is in scope. */
+/** Makes the callback that checks the server's name. The socket keeps this function, so it must not be made where the probe is in scope. */
 function checkIdentity(name: string, seen: Seen): (host: string, certificate: PeerCertificate) => Error | undefined {
   return (_, certificate) => {
     // Node passes the whole chain, and reading it again would take up to a millisecond.

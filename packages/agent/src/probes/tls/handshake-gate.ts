@@ -41,7 +41,7 @@ export class HandshakeGate {
     this.#admit()
   }
 
-  /** Origins that never answer must not hold up the others. */
+  /** Takes room for one handshake, and returns the function that frees it. Origins that never answer must not hold up the others. */
   #occupy(): () => void {
     let isDone = false
     const onDone = (): void => {
@@ -79,7 +79,10 @@ export class HandshakeGate {
   }
 }
 
-/** A turn also starts 32 probes on kept connections. With only one handshake, these would take most of the time of a start. */
+/**
+ * The handshakes that begin in one turn of the event loop. A turn also starts 32 probes on kept connections. With only one handshake, these
+ * would take most of the time of a start.
+ */
 const STARTS_IN_A_TURN = 8
 const CONGESTED = 16
 const RUNNING_MAX = 100

@@ -19,6 +19,7 @@ interface Trust {
 
 type TrustOptions = Pick<TlsOptions, 'caFile' | 'certFile' | 'keyFile' | 'minVersion' | 'maxVersion'>
 
+/** Makes a `TrustStore` that reads the files of checks. */
 export function createTrustStore(localFiles: CheckFiles): TrustStore {
   const contexts = new Map<string, { readonly texts: readonly string[]; readonly made: Trust }>()
   return ({ caFile, certFile, keyFile, minVersion, maxVersion }) => {
@@ -65,7 +66,10 @@ export function createTrustStore(localFiles: CheckFiles): TrustStore {
 const NO_CERTIFICATE =
   'it has no PEM certificate that can be read: expected "-----BEGIN CERTIFICATE-----"; "openssl x509 -inform der" converts DER'
 
-/** As with `curl --cacert`, each certificate is trusted, also an intermediate or the server's own. Node has the option since 20.18. */
+/**
+ * The options of TLS that trust these authorities. As with `curl --cacert`, each certificate is trusted, also an intermediate or the
+ * server's own.
+ */
 function trusting(authorities: readonly Authority[]): SecureContextOptions {
   const usable = withoutCircles(authorities)
   if (usable === undefined)
@@ -77,7 +81,7 @@ function trusting(authorities: readonly Authority[]): SecureContextOptions {
 
 let builtIn: readonly Authority[] | undefined
 
-/** Parsing the default authorities takes up to 50 ms, so it is done once, when a probe needs them. */
+/** The default authorities. Parsing them takes up to 50 ms, so it is done once, when a probe needs them. */
 function readBuiltIn(): readonly Authority[] {
   builtIn ??= readAuthorities(getCACertificates().join('\n'))
   return builtIn

@@ -29,7 +29,10 @@ function addThreads(supervisor: ThreadSupervisor, { onEvent }: UdpOptions): UdpT
   }
 }
 
-/** node:dgram does not report to which address a query was sent, so the kernel chooses the source address of the reply. */
+/**
+ * Warns of listen addresses that stand for all addresses. node:dgram does not report to which address a query was sent, so the kernel
+ * chooses the source address of the reply.
+ */
 function warnOfWildcards(addresses: readonly ListenAddress[], onEvent: UdpOptions['onEvent']): void {
   for (const listen of addresses.filter(({ address }) => isWildcard(address))) {
     const message =

@@ -32,14 +32,14 @@ export const IOV_LEN = 8
 const SIDE_OCTETS = 128
 const SIDE_NAME = 16
 const SIDE_CONTROL = 64
-/** IPV6_PKTINFO takes 40, IP_PKTINFO 32. */
+/** The room for control data. IPV6_PKTINFO takes 40 octets, IP_PKTINFO 32. */
 const CONTROL_OCTETS: number = SIDE_OCTETS - SIDE_CONTROL
 
 const HEADERS = 0
 const SIDES: number = HEADERS + BATCH * MMSGHDR_OCTETS
 const SCRATCH: number = SIDES + BATCH * SIDE_OCTETS
 const PACKETS: number = SCRATCH + 4096
-/** Enough for an Ethernet frame. */
+/** The least room for a packet: enough for an Ethernet frame. */
 const PACKET_MIN = 1536
 
 /**
@@ -63,6 +63,7 @@ export function arenaOctets(room: number): number {
   return PACKETS + BATCH * strideOf(room)
 }
 
+/** The memory that recvmmsg and sendmmsg work on, with the offsets of each slot's parts. */
 export class Arena {
   readonly octets: Uint8Array
   readonly view: DataView

@@ -46,15 +46,15 @@ export class MmsgLoop {
     else this.#runMany()
   }
 
-  /** One socket: recvmmsg itself waits, up to the socket's timeout. */
+  /** Runs the loop for one socket: recvmmsg itself waits, up to the socket's timeout. */
   #runOne(): void {
     const { libc, cells, goesOn } = this.#parts
     while (goesOn()) rest(libc, cells, this.#answerBatch(0, linux.MSG_WAITFORONE))
   }
 
   /**
-   * Several sockets: poll waits, recvmmsg does not. After a full batch there are probably more packets, so the same socket is
-   * read again without poll, but only a few times before the others have their turn.
+   * Runs the loop for several sockets: poll waits, recvmmsg does not. After a full batch there are probably more packets, so the same
+   * socket is read again without poll, but only a few times before the others have their turn.
    */
   #runMany(): void {
     const { libc, arena, sockets, cells, goesOn } = this.#parts
@@ -170,7 +170,8 @@ export class MmsgLoop {
   }
 
   /**
-   * If sendmmsg sends only some messages, the next one has failed: it is skipped and counted, and the rest is sent. Never waits.
+   * Sends the responses of adjacent slots. If sendmmsg sends only some messages, the next one has failed: it is skipped and counted, and
+   * the rest is sent. Never waits.
    */
   #sendRun(fd: number, start: number, end: number): void {
     const { libc, cells } = this.#parts

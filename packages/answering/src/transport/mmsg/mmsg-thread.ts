@@ -11,11 +11,11 @@ import { MmsgLoop } from './mmsg-loop.ts'
 import type { MmsgOrder } from './mmsg-transport.ts'
 import { warmUp } from './warm-up.ts'
 
-/** On a very busy machine, slow answers are better than none. */
+/** The longest warm-up. On a very busy machine, slow answers are better than none. */
 const WARM_UP_MS = 2000
-/** After so much warming up, V8's helpers may compile what has become hot. */
+/** The length of one turn of the warm-up. After it, V8's helpers may compile what has become hot. */
 const TURN_MS = 10
-/** If another process keeps the helpers from the core, the warm-up must still get on. */
+/** The longest wait for V8's helpers. If another process keeps them from the core, the warm-up must still get on. */
 const WAIT_MS = 100
 
 /** Entry point of a batched UDP thread. It answers until it is stopped, and has nothing to close. */

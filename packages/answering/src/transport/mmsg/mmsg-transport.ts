@@ -47,7 +47,7 @@ function addThreads(libc: Libc, supervisor: ThreadSupervisor, options: UdpOption
     const readBatch = (first: number, end: number): Uint8Array[] => heldPackets(own.arena, room, first, end)
     return { own, thread: supervisor.add(`udp-${i}`, { file: MMSG_THREAD, own, readBatch }) }
   })
-  /** Threads may share a socket: the first of them counts what it loses. */
+  /** The thread that counts the drops of each socket. Threads may share a socket, and the first of them counts. */
   const owners = new Map<UdpSocket, AnsweringThread>()
   return {
     start: async (listen) => {
@@ -115,7 +115,7 @@ function servingAs({ proxies }: ListenAddress, socket: UdpSocket): UdpSocket {
   return proxies === undefined ? socket : { ...socket, proxies }
 }
 
-/** If the process that opened `other` did not allow more sockets on its port, several threads share it. */
+/** Opens one more socket on a port. If the process that opened `other` did not allow that, several threads share `other`. */
 function open(libc: Libc, place: ListenAddress, address: Uint8Array, other: UdpSocket | undefined): UdpSocket {
   try {
     return servingAs(place, openUdpSocket(libc, address, place.port))

@@ -56,7 +56,7 @@ function deliver(arena: Arena, slot: number, query: Uint8Array, family: 4 | 6, d
   if (slot % 4 === 0) octets.set([127, 0, 0, 1], arena.name(slot) + 4)
 }
 
-/** The same numbers at each start, so that the speed of a server does not depend on luck. */
+/** A random source with the same numbers at each start, so that the speed of a server does not depend on luck. */
 function seededDraw(): Draw {
   let state = 1
   return (count) => {
@@ -66,5 +66,5 @@ function seededDraw(): Draw {
 }
 
 const DISTINCT_BATCHES = 4
-/** After about 40,000 answers, V8 has compiled all that a query passes through. */
+/** The number of batches in a warm-up. After about 40,000 answers, V8 has compiled all that a query passes through. */
 const BATCHES = 800

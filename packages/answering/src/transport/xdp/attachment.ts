@@ -35,16 +35,16 @@ export interface XdpAttachment {
 export interface XdpRefusal {
   readonly name: string
   readonly problem: string
-  /** AF_XDP takes some of its queries. */
+  /** Whether AF_XDP still takes some of its queries. */
   readonly isPartial?: boolean
-  /** It leaves no query to the sockets for this problem, but answers may be lost. */
+  /** Whether this problem leaves no query to the sockets, but may lose answers. */
   readonly isGuess?: boolean
 }
 
 /** What became of each interface in `server.xdp`. */
 export type XdpInterfaces = readonly (XdpAttachment | XdpRefusal)[]
 
-/** Changes with the filter, its maps or the rings. A process takes over only attachments of its own format. */
+/** The version of the filter, its maps and the rings. A process takes over only attachments of its own format. */
 export const XDP_FORMAT = 2
 
 /** Attaches the filter, which takes nothing yet, and opens the sockets. */
@@ -78,10 +78,12 @@ export async function attachXdp(libc: Libc, name: string): Promise<XdpAttachment
   }
 }
 
+/** The interfaces on which the filter is attached. */
 export function attachmentsOf(interfaces: XdpInterfaces): readonly XdpAttachment[] {
   return interfaces.filter((one) => 'link' in one)
 }
 
+/** All descriptors of an attachment. */
 export function descriptorsOf({ link, addresses, sockets, routing, queues }: XdpAttachment): readonly number[] {
   return [
     link,

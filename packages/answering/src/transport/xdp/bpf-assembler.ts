@@ -1,6 +1,8 @@
 /* The few BPF instructions that the filter needs, and their encoding (RFC 9669), for little-endian processors. */
 
-/** r0 is a result, r1 to r5 are arguments that a call destroys, r6 to r9 survive calls, and r10 points behind the stack. */
+/**
+ * A register of BPF. r0 is a result, r1 to r5 are arguments that a call destroys, r6 to r9 survive calls, and r10 points behind the stack.
+ */
 export type BpfRegister = `r${0 | 1 | 2 | 3 | 4 | 5 | 6 | 7 | 8 | 9 | 10}`
 type Operand = BpfRegister | number
 type Size = 1 | 2 | 4 | 8
@@ -9,7 +11,7 @@ interface Instruction {
   readonly opcode: number
   readonly destination?: BpfRegister
   readonly source?: BpfRegister
-  /** Of a memory access, or the label that a jump goes to. */
+  /** The offset of a memory access, or the label that a jump goes to. */
   readonly offset?: number | string
   readonly immediate?: number
 }
@@ -22,10 +24,12 @@ const OPERATIONS = { '+=': 0x07, '-=': 0x17, '&=': 0x57, '<<=': 0x67, '>>=': 0x7
 const CONDITIONS = { '==': 0x15, '>': 0x25, '>=': 0x35, '&': 0x45, '!=': 0x55 } as const
 const FROM_REGISTER = 0x08
 
+/** Loads `size` octets from `base + offset` into a register. */
 export function load(size: Size, destination: BpfRegister, base: BpfRegister, offset: number): BpfCode {
   return { opcode: 0x61 | SIZES[size], destination, source: base, offset }
 }
 
+/** Stores `size` octets at `base + offset`. */
 export function store(size: Size, base: BpfRegister, offset: number, value: Operand): BpfCode {
   const what = typeof value === 'number' ? { opcode: 0x62, immediate: value } : { opcode: 0x63, source: value }
   return { ...what, opcode: what.opcode | SIZES[size], destination: base, offset }
@@ -41,27 +45,32 @@ export function fromNetworkOrder(destination: BpfRegister): BpfCode {
   return { opcode: 0xdc, destination, immediate: 16 }
 }
 
-/** Compares without signs. `&` holds if the two have a bit in common. */
+/** Jumps to a label if a comparison without signs holds. `&` holds if the two have a bit in common. */
 export function jumpIf(left: BpfRegister, condition: keyof typeof CONDITIONS, right: Operand, label: string): BpfCode {
   return { ...withOperand(CONDITIONS[condition], right), destination: left, offset: label }
 }
 
+/** Jumps to a label. */
 export function jump(label: string): BpfCode {
   return { opcode: 0x05, offset: label }
 }
 
-/** The source field signals to the kernel that the number is the descriptor of a map. */
+/** Loads a map into a register. The source field signals to the kernel that the number is the descriptor of a map. */
 export function loadMap(destination: BpfRegister, fd: number): BpfCode {
   return [{ opcode: 0x18, destination, source: 'r1', immediate: fd }, { opcode: 0 }]
 }
 
+/** Calls a helper function of the kernel. */
 export function call(helper: number): BpfCode {
   return { opcode: 0x85, immediate: helper }
 }
 
+/** Ends the program with the result in r0. */
 export const EXIT: BpfCode = { opcode: 0x95 }
+/** The size of one instruction. */
 export const INSTRUCTION_OCTETS = 8
 
+/** Resolves the labels, and encodes the instructions for the kernel. */
 export function assemble(code: BpfCode): Uint8Array {
   const instructions: Instruction[] = []
   const labels = new Map<string, number>()

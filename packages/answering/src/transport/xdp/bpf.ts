@@ -7,6 +7,7 @@ import { INSTRUCTION_OCTETS } from './bpf-assembler.ts'
  * says otherwise.
  */
 
+/** The types of BPF maps that the filter uses. */
 export const MapType = { hash: 1, array: 2, longestPrefix: 11, xdpSockets: 17 } as const
 
 /** Values by their keys, both in hexadecimal digits. */
@@ -86,12 +87,12 @@ const PROGRAM_TYPE_XDP = 6
 const ATTACH_XDP = 37
 const DRIVER_MODE = 1 << 2
 const HAS_FRAGMENTS = 1 << 5
-/** More than the part of union bpf_attr that is used here. The rest must be zero. */
+/** The room for union bpf_attr: more than the part that is used here. The rest must be zero. */
 const ATTRIBUTE_OCTETS = 128
 
 /**
- * `fields` are those of the command's union bpf_attr: a number is a word of 32 bits, and an array is a pointer to its octets, or a
- * null pointer if it is empty. What the kernel writes there is copied back.
+ * Makes the bpf system call. `fields` are those of the command's union bpf_attr: a number is a word of 32 bits, and an array is a pointer
+ * to its octets, or a null pointer if it is empty. What the kernel writes there is copied back.
  */
 function bpf(libc: Libc, command: number, fields: readonly (number | Uint8Array)[]): number {
   const arrays = fields.filter((field) => typeof field !== 'number')

@@ -9,7 +9,7 @@ export const Detour = { address: 0, family: 16, count: 20, octets: 24 } as const
 export interface Bypass {
   readonly problem: string
   readonly isPartial: boolean
-  /** AF_XDP answers them after all, but the answers may be lost. */
+  /** Whether AF_XDP answers them after all, although the answers may be lost. */
   readonly isGuess?: boolean
 }
 
@@ -18,7 +18,10 @@ export class DetourWatch {
   /** The latest readings, the oldest first. Each has the count of taken queries, then that of each reason. */
   readonly #readings: (readonly number[])[] = []
 
-  /** Call it every second, with the count of queries that AF_XDP has taken, and the value for each DetourReason. */
+  /**
+   * Takes a reading, and returns the problem if too many queries go past. Call it every second, with the count of queries that AF_XDP has
+   * taken, and the value for each DetourReason.
+   */
   note(taken: number, detours: readonly Buffer[]): Bypass | undefined {
     const now = [taken, ...detours.map((detour) => detour.readUInt32LE(Detour.count))]
     if (this.#readings.push(now) > WINDOW_SECONDS + 1) this.#readings.shift()

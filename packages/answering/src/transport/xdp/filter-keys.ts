@@ -5,7 +5,7 @@ import type { MachineNetwork } from './network/network-reader.ts'
 
 /** The layout of a key in the filter's map of addresses. Its value has four octets. */
 export const Key = { address: 0, mac: 16, port: 22, family: 24, octets: 28 } as const
-/** Of sources, and of destinations. Queries to further destinations go to the sockets. */
+/** The most keys for sources, and for destinations. Queries to further destinations go to the sockets. */
 export const KEYS_MAX = 4096
 
 /**
@@ -38,7 +38,7 @@ export function filterKeys(
   return entries
 }
 
-/** Only IPv4 networks of more than two addresses have one (RFC 3021). */
+/** The broadcast address of a network. Only IPv4 networks of more than two addresses have one (RFC 3021). */
 function broadcastOf({ address, length }: Prefix): Address[] {
   if (address.length !== 4 || length > 30) return []
   return [Uint8Array.from(address, (octet, i) => octet | (0xff >> Math.min(8, Math.max(0, length - 8 * i))))]

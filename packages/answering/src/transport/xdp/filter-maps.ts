@@ -22,7 +22,7 @@ export class FilterMaps {
     this.#attachment = attachment
   }
 
-  /** The attachment's interface must be in `network`. */
+  /** Fills the maps, so that the filter takes the queries for this machine. The attachment's interface must be in `network`. */
   takeQueries(network: MachineNetwork): void {
     const { index, addresses, routing } = this.#attachment
     const stack = stackOn(network.links.find((link) => link.index === index)!, network.links)

@@ -8,11 +8,14 @@ import { type Neighbour, neighbourKey } from './network/routes.ts'
 export const RouteKey = { bits: 0, group: 4, address: 8, octets: 24 } as const
 /** The layout of a next hop: its MAC address, its VLAN IDs as in StackedLink, and the bits of them that count. */
 export const Hop = { mac: 0, tags: 8, tagBits: 12, octets: 16 } as const
-/** Next hops of one route on one card. A query from a further one is treated as from any other neighbour. */
+/** The most next hops of one route on one card. A query from a further one is treated as from any other neighbour. */
 export const HOPS_MAX = 4
 /** The layout of a value. A query that one of the next hops has brought is taken; `otherwise` is for all others. */
 export const Route = { otherwise: 0, hops: 8, octets: 72 } as const
-/** The last three hold only for a query with the tags of the first next hop. Any other is a detour. */
+/**
+ * What the filter does with a query that none of the next hops has brought. The last three hold only for a query with the tags of the first
+ * next hop. Any other is a detour.
+ */
 export const Otherwise = {
   /** The sockets answer, and the filter counts the query. */
   detour: 0,
@@ -23,7 +26,7 @@ export const Otherwise = {
   /** The answer goes to the first next hop. */
   sendOn: 3,
 } as const
-/** Routes, and clients on the link. The sockets answer further clients. */
+/** The most keys for routes, and for clients on the link. The sockets answer further clients. */
 export const ROUTE_KEYS_MAX: number = 2 * ROUTES_MAX
 
 /**

@@ -89,7 +89,7 @@ const XDP_PASS = 2
 const XDP_REDIRECT = 4
 const OPCODE_BITS = 0x78
 
-/** Leaves the type in r1. */
+/** Reads the Ethernet header. Leaves the type in r1. */
 function ethernet(): BpfCode {
   const skipTag = (tag: number): BpfCode => [
     load(2, 'r1', AT, Ethernet.type),
@@ -147,7 +147,9 @@ function udp(): BpfCode {
   ]
 }
 
-/** A checksum that looks wrong may be one that a virtual interface has left unfinished. Only the kernel knows. */
+/**
+ * Verifies the UDP checksum. A checksum that looks wrong may be one that a virtual interface has left unfinished. Only the kernel knows.
+ */
 function udpChecksum(): BpfCode {
   const addIfLeft = (size: 1 | 2 | 4, otherwise: string): BpfCode => [
     [compute('r2', '=', AT), compute('r2', '+=', size), jumpIf('r2', '>', END, otherwise)],
@@ -199,7 +201,7 @@ function take(sockets: number): BpfCode {
   ]
 }
 
-/** Cores may overwrite each other's counts, which are only compared roughly. */
+/** Counts a detour. Cores may overwrite each other's counts, which are only compared roughly. */
 function countDetour(detours: number): BpfCode {
   const note = (from: number, to: number): BpfCode => [load(4, 'r1', STACK, SOURCE + from), store(4, 'r0', to, 'r1')]
   return [

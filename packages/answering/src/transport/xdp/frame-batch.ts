@@ -3,14 +3,15 @@ import { familyAt, findIpHeader, HEADERS_MAX, headersBefore, Ipv4, Ipv6, NO_QUER
 import { BLOCK_OCTETS } from './reply-frame.ts'
 import { FRAME_OCTETS } from './xdp-socket.ts'
 
-/** What fits into a frame after any headers, in whole blocks. */
+/** The longest response: what fits into a frame after any headers, in whole blocks. */
 export const RESPONSE_MAX: number = (FRAME_OCTETS - HEADERS_MAX) & -BLOCK_OCTETS
 
 /* The memory of a batch: the lengths of its queries, then a slot for each, with the source address before the message. */
 const SLOTS: number = 4 * BATCH_MAX
 const SOURCE_OCTETS = 16
-/** An odd number of cache lines: otherwise the slots would share a few cache sets and evict each other. */
+/** The size of a slot, an odd number of cache lines: otherwise the slots would share a few cache sets and evict each other. */
 const SLOT_OCTETS: number = FRAME_OCTETS + 64
+/** The size of the memory of one batch. */
 export const BATCH_OCTETS: number = SLOTS + BATCH_MAX * SLOT_OCTETS
 
 /**

@@ -2,9 +2,11 @@ import { HEADER_OCTETS } from '@windrose/dns'
 
 /* Ethernet frames with a UDP datagram: IEEE 802.1Q, RFC 791, RFC 8200, RFC 768. Nothing here allocates. */
 
+/** The types of Ethernet frames that the filter reads. */
 export const EtherType = { ipv4: 0x0800, ipv6: 0x86dd, vlan: 0x8100, outerVlan: 0x88a8 } as const
-/** Offsets in the headers, and their lengths. */
+/** The offsets in an Ethernet header, and its length. */
 export const Ethernet = { destination: 0, source: 6, type: 12, octets: 14 } as const
+/** The offsets in an IPv4 header without options, and its length. */
 export const Ipv4 = {
   length: 2,
   fragment: 6,
@@ -14,19 +16,24 @@ export const Ipv4 = {
   destination: 16,
   octets: 20,
 } as const
+/** The offsets in an IPv6 header, and its length. */
 export const Ipv6 = { length: 4, protocol: 6, source: 8, destination: 24, octets: 40 } as const
+/** The offsets in a UDP header, and its length. */
 export const Udp = { source: 0, destination: 2, length: 4, checksum: 6, octets: 8 } as const
+/** The length of a VLAN tag. */
 export const TAG_OCTETS = 4
+/** The most VLAN tags in a frame. */
 export const TAGS_MAX = 2
 export const PROTOCOL_UDP = 17
 /** The first octet of an IPv4 header without options. */
 export const PLAIN_IPV4 = 0x45
-/** "More fragments" and the offset. */
+/** The bits of "more fragments" and of the fragment offset. */
 export const FRAGMENT_BITS = 0x3fff
-/** Longer queries are rare, and are left to the sockets. Every response has room for this many octets. */
+/** The longest query that AF_XDP takes. Longer ones are rare, and are left to the sockets. Every response has room for this many octets. */
 export const QUERY_MAX = 512
 /** What the headers of a frame take at most. */
 export const HEADERS_MAX: number = Ethernet.octets + TAGS_MAX * TAG_OCTETS + Ipv6.octets + Udp.octets
+/** The result of `findIpHeader` for a frame without a query. */
 export const NO_QUERY = -1
 
 /**

@@ -27,7 +27,7 @@ export interface XdpOrder {
   readonly sockets: number
   readonly mappings: SocketMappings
   readonly batch: SharedArrayBuffer
-  /** Another process still answers on this socket, so there is time to warm up. */
+  /** Whether to warm up. There is time for it while another process still answers on this socket. */
   warmUp: boolean
 }
 
@@ -42,7 +42,7 @@ export class InterfaceThreads {
   readonly #rings: ReceiveRings[] = []
   readonly #filter: FilterMaps
   readonly #detours = new DetourWatch()
-  /** Until one of our threads has answered, the filter may serve a predecessor with other listen addresses. */
+  /** Whether one of our threads has answered. Until then, the filter may serve a predecessor with other listen addresses. */
   #ownsFilter = false
 
   constructor(libc: Libc, attachment: XdpAttachment, supervisor: ThreadSupervisor, warmUp: boolean) {
@@ -65,7 +65,7 @@ export class InterfaceThreads {
     }
   }
 
-  /** Call `follow` before and after it. */
+  /** Starts a thread for each queue. Call `follow` before and after it. */
   async start(supervisor: ThreadSupervisor): Promise<void> {
     await Promise.all(
       this.#queues
@@ -106,13 +106,13 @@ export class InterfaceThreads {
     return { problem, isPartial: false }
   }
 
-  /** 0 if the thread is not one of these. */
+  /** The queries that the kernel dropped for a thread; 0 if the thread is not one of these. */
   kernelDrops(thread: AnsweringThread): number {
     const own = this.#queues.get(thread)
     return own === undefined ? 0 : xdpDrops(this.#libc, own.socket)
   }
 
-  /** Call it when the threads have ended. */
+  /** Unmaps the rings and frames. Call it when the threads have ended. */
   unmap(): void {
     for (const { address, length } of this.#mapped.splice(0)) this.#libc.munmap(address, length)
   }
@@ -131,6 +131,6 @@ function solicitRouters(routers: readonly NextHop[], stack: ReadonlyMap<number, 
   }
 }
 
-/** For each card and second. */
+/** The most routers that are solicited, for each card and second. */
 const SOLICITED_MAX = 64
 const DISCARD_PORT = 9

@@ -1,6 +1,6 @@
 import { Ethernet, familyAt, Ipv4, Ipv6, PLAIN_IPV4, PROTOCOL_UDP, TAG_OCTETS, Udp } from './frame.ts'
 
-/** Messages are copied in whole blocks, because a turn of a loop costs more than a word does. */
+/** The size of a block. Messages are copied in whole blocks, because a turn of a loop costs more than a word does. */
 export const BLOCK_OCTETS = 16
 
 /** Composes the frames of responses. Each has the tags of its query, and goes to the next hop that the filter has put in as its source. */
@@ -43,7 +43,7 @@ export class ReplyComposer {
     return udp + udpLength - to
   }
 
-  /** Like the sockets, it lets routers fragment. Returns the sum of the addresses. */
+  /** Writes an IPv4 header. Like the sockets, it lets routers fragment. Returns the sum of the addresses. */
   #writeIpv4(from: number, to: number, udpLength: number): number {
     const frames = this.#frames
     const addresses =
@@ -86,7 +86,7 @@ export class ReplyComposer {
   }
 }
 
-/** The default of Linux. */
+/** The TTL of response packets: the default of Linux. */
 const HOP_LIMIT = 64
 
 /** Returns the sum of the block. */

@@ -16,7 +16,7 @@ interface XdpLoopParts extends BatchAnswering {
   readonly libc: Libc
   readonly fd: number
   readonly mappings: SocketMappings
-  /** BATCH_OCTETS. */
+  /** The memory of the batch, BATCH_OCTETS long. */
   readonly batch: SharedArrayBuffer
 }
 
@@ -111,7 +111,10 @@ export class XdpLoop {
     return count
   }
 
-  /** Another core has written the frames. Loads that do not depend on each other wait for memory together. */
+  /**
+   * Loads the frames of a batch into the cache. Another core has written the frames. Loads that do not depend on each other wait for memory
+   * together.
+   */
   #prefetch(first: number, count: number): void {
     let touched = 0
     for (let position = first; position < first + count; position++) {

@@ -13,16 +13,19 @@ export interface XdpSocket {
   readonly frames: number
 }
 
-/** Queries on further queues of an interface go to the ordinary sockets. */
+/** The most queues of an interface that get a socket. Queries on further ones go to the ordinary sockets. */
 export const QUEUES_MAX = 256
-/** The smallest size that the kernel allows. */
+/** The size of a frame: the smallest that the kernel allows. */
 export const FRAME_OCTETS = 2048
-/** Frames for queries, followed by those for responses. Each of the two rings of a direction has a place for all its frames. */
+/**
+ * The number of frames for queries. Those for responses follow them. Each of the two rings of a direction has a place for all its frames.
+ */
 export const RECEIVE_FRAMES = 4096
+/** The number of frames for responses. */
 export const SEND_FRAMES = 512
-/** A last frame is in no ring: it takes responses that are not sent. */
+/** The offset of a last frame that is in no ring. It takes responses that are not sent. */
 export const SPARE_FRAME: number = (RECEIVE_FRAMES + SEND_FRAMES) * FRAME_OCTETS
-/** Whole pages, also of 64 KiB. */
+/** The size of all frames, in whole pages, also of 64 KiB. */
 const FRAMES_OCTETS: number = SPARE_FRAME + 2 ** 16
 
 type RingName = 'receive' | 'send' | 'fill' | 'completion'
@@ -35,7 +38,7 @@ interface RingShape {
   readonly entryOctets: number
 }
 
-/** In the order of struct xdp_mmap_offsets. */
+/** The shape of each ring, in the order of struct xdp_mmap_offsets. */
 const RINGS: Readonly<Record<RingName, RingShape>> = {
   receive: { option: 2, offset: 0, entries: RECEIVE_FRAMES, entryOctets: 16 },
   send: { option: 3, offset: 0x8000_0000, entries: SEND_FRAMES, entryOctets: 16 },
@@ -56,6 +59,7 @@ export interface RingMapping extends Mapping {
   readonly entries: number
 }
 
+/** The mapped frames and rings of a socket. */
 export type SocketMappings = { readonly frames: Mapping } & Readonly<Record<RingName, RingMapping>>
 
 /** Creates a socket and binds it to a queue. Needs CAP_NET_RAW. Adds its descriptors to `opened`, also if it throws. */
@@ -77,7 +81,7 @@ export async function openXdpSocket(libc: Libc, index: number, queue: number, op
   return { fd, frames }
 }
 
-/** The kernel pins the pages of the file, so this mapping is not needed afterwards. */
+/** Registers the frames with the socket. The kernel pins the pages of the file, so this mapping is not needed afterwards. */
 function registerFrames(libc: Libc, fd: number, frames: number): void {
   const { address, length } = map(libc, frames, 0, FRAMES_OCTETS)
   // struct xdp_umem_reg.
@@ -92,8 +96,8 @@ function registerFrames(libc: Libc, fd: number, frames: number): void {
 }
 
 /**
- * Always lets the kernel copy. Without copies the card would receive everything into our frames, and a thread that stalls would
- * cut the machine off. The kernel frees a queue some time after its last socket was closed, so this waits for that.
+ * Binds a socket to a queue, always in copy mode. Without copies the card would receive everything into our frames, and a thread that
+ * stalls would cut the machine off. The kernel frees a queue some time after its last socket was closed, so this waits for that.
  */
 async function bind(libc: Libc, fd: number, index: number, queue: number): Promise<void> {
   // struct sockaddr_xdp.
@@ -132,6 +136,7 @@ export function lockRings(libc: Libc, { frames }: XdpSocket): boolean {
   return libc.lockf(frames, F_TLOCK, 0) === 0
 }
 
+/** Gives up the right to use the rings of a socket. */
 export function unlockRings(libc: Libc, { frames }: XdpSocket): void {
   libc.lockf(frames, F_ULOCK, 0)
 }

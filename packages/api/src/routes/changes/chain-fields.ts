@@ -3,6 +3,7 @@ import type { BodyOf } from '../../route.ts'
 
 /* The fields of the routes that can break a chain of trust: plans, rollouts and reloads. */
 
+/** What a change would do to the chain of trust of one zone. */
 export type PlannedChainBody = BodyOf<typeof PlannedChainBody>
 export const PlannedChainBody = () =>
   z
@@ -20,6 +21,7 @@ export const PlannedChainBody = () =>
     })
     .describe('A change that can break the chain of trust of a signed zone.')
 
+/** The field with which a caller accepts that a change breaks a chain of trust. */
 export const allowBrokenChain = z
   .boolean()
   .optional()

@@ -11,6 +11,7 @@ const ORIGIN = 'the file that was applied, as HOST:PATH'
 const content = () =>
   z.string().nullable().describe("the hash of a revision's files; null for each server's local configuration")
 
+/** One rollout, with its phase and its servers. */
 export type RolloutBody = BodyOf<typeof RolloutBody>
 export const RolloutBody = () =>
   z
@@ -88,6 +89,7 @@ const reason = line.default('').describe('a text of at most 500 characters')
 
 const plan = z.string().max(4000).default('').describe('a summary of the plan, of at most 4000 characters')
 
+/** The field that names the revision to which a rollback returns. */
 export const rollbackTarget = z
   .string()
   .max(64)
@@ -96,6 +98,7 @@ export const rollbackTarget = z
     'the id of a rollout that was done, or "files" for the local configuration, which is read again if a revision is in force (default: what was before the running rollout, or else before the head)',
   )
 
+/** The field that names the rollout with which files are compared. */
 export const since = z
   .string()
   .max(64)
@@ -104,7 +107,9 @@ export const since = z
     'the id of a rollout of the same owner: "undoes" covers it and all later changes (default: the latest one); after:ID leaves "undoes" out while ID is the latest one, which saves a compilation',
   )
 
+/** The field that names a team. */
 export const teamName = z.string().regex(/^[A-Za-z0-9][\w.-]{0,62}$/)
+/** The field that lists the teams that a change of the platform may overrule. */
 export const overrule = z
   .array(teamName)
   .max(200)
@@ -125,6 +130,7 @@ export const APPLY_FIELDS = {
   author,
 }
 
+/** What the requests for a rollback of the platform and of a team have in common. */
 export const ROLLBACK_FIELDS = {
   parent: parent.optional().describe(PARENT),
   running: parent

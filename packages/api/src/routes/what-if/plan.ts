@@ -7,6 +7,7 @@ import { ProblemBody } from '../errors.ts'
 import { count, share, Weight } from '../fields.ts'
 import { compared, PopulationBody } from './simulation.ts'
 
+/** How a change affects one steered name. */
 export type PlannedNameBody = BodyOf<typeof PlannedNameBody>
 export const PlannedNameBody = () =>
   z.object({
@@ -19,6 +20,7 @@ export const PlannedNameBody = () =>
     clients: z.array(z.string()).describe('if only some clients are unserved: which, such as "web over IPv6"'),
   })
 
+/** How a new or changed check has fared in a plan. */
 export type PlannedCheckBody = BodyOf<typeof PlannedCheckBody>
 export const PlannedCheckBody = () =>
   z
@@ -38,6 +40,7 @@ export const PlannedCheckBody = () =>
     })
     .describe('A check with new or changed targets, and the result of one probe of each.')
 
+/** What a new or changed source has listed in a plan. */
 export type PlannedSourceBody = BodyOf<typeof PlannedSourceBody>
 export const PlannedSourceBody = () =>
   z
@@ -51,6 +54,7 @@ export const PlannedSourceBody = () =>
     })
     .describe('A new or changed file or SRV name, and the result of one reading.')
 
+/** Clients that a change moves from one site to another. */
 export type PlannedMoveBody = BodyOf<typeof PlannedMoveBody>
 export const PlannedMoveBody = () =>
   PopulationBody()
@@ -66,6 +70,7 @@ export const PlannedMoveBody = () =>
         .describe('where most of the moved clients are: always an estimate by population'),
     })
 
+/** How a change shifts the clients of a service among its sites. */
 export type PlannedShiftBody = BodyOf<typeof PlannedShiftBody>
 export const PlannedShiftBody = () =>
   z
@@ -83,6 +88,7 @@ export const PlannedShiftBody = () =>
     })
     .describe('Clients that move between the endpoints of one site, behind resolvers that shuffle answers.')
 
+/** The load of a site before and after a change. */
 export type PlannedLoadBody = BodyOf<typeof PlannedLoadBody>
 export const PlannedLoadBody = () =>
   z.object({
@@ -93,6 +99,7 @@ export const PlannedLoadBody = () =>
     limit: z.number().nullable().describe('after the change, the load above which clients spill over'),
   })
 
+/** What the loss of a site would cost before and after a change. */
 export type PlannedLossBody = BodyOf<typeof PlannedLossBody>
 export const PlannedLossBody = () =>
   z.object({
@@ -101,6 +108,7 @@ export const PlannedLossBody = () =>
     isOverCapacity: z.boolean().describe('the other sites together would have too little capacity'),
   })
 
+/** The records that a change adds to a zone, and removes from it. */
 export type PlannedRecordsBody = BodyOf<typeof PlannedRecordsBody>
 export const PlannedRecordsBody = () =>
   z.object({
@@ -111,6 +119,7 @@ export const PlannedRecordsBody = () =>
     isRemoved: z.boolean().describe('no record of this type is left at the name'),
   })
 
+/** An override, list or token that names something which the configuration lacks. */
 export type OrphanBody = BodyOf<typeof OrphanBody>
 export const OrphanBody = () =>
   z.object({
@@ -174,6 +183,7 @@ export const PlanBody = () =>
     warnings: z.array(ProblemBody()).describe('the warnings of the candidate'),
   })
 
+/** The request for a plan. */
 export type PlanRequest = Sent<typeof PlanRequest>
 const PlanRequest = z
   .strictObject({

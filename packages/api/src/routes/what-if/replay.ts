@@ -11,9 +11,11 @@ import {
 import { share } from '../fields.ts'
 import { badLines, compared } from './simulation.ts'
 
+/** The part of an answer that differs in a replay. */
 export type ChangedAspect = BodyOf<typeof ChangedAspect>
 export const ChangedAspect = named('ChangedAspect', () => z.enum(['records', 'ttl', 'scope', 'rcode']))
 
+/** One answer in a replay. */
 export type ReplayedAnswerBody = BodyOf<typeof ReplayedAnswerBody>
 export const ReplayedAnswerBody = named('ReplayedAnswerBody', () =>
   z
@@ -27,6 +29,7 @@ export const ReplayedAnswerBody = named('ReplayedAnswerBody', () =>
     .describe('The part of an answer that changes.'),
 )
 
+/** A recorded query whose answer changes. */
 export type ReplayedChangeBody = BodyOf<typeof ReplayedChangeBody>
 export const ReplayedChangeBody = named('ReplayedChangeBody', () =>
   z.object({
@@ -38,6 +41,7 @@ export const ReplayedChangeBody = named('ReplayedChangeBody', () =>
   }),
 )
 
+/** How many recorded queries for one name get another answer. */
 export type ReplayedNameBody = BodyOf<typeof ReplayedNameBody>
 export const ReplayedNameBody = named('ReplayedNameBody', () =>
   z.object({
@@ -66,6 +70,7 @@ export const ReplayBody = named('ReplayBody', () =>
   }),
 )
 
+/** The request for a replay. */
 export type ReplayRequest = Sent<typeof ReplayRequest>
 const ReplayRequest = z
   .strictObject({ config: configuration, files, queries: z.string().describe(RECORDED) })

@@ -11,6 +11,7 @@ import {
 import { share, target, Weight } from '../fields.ts'
 import { DatabaseBody, SiteBody } from '../status.ts'
 
+/** The configuration and the assumptions of one side of a simulation. */
 export type SimulatedSideBody = BodyOf<typeof SimulatedSideBody>
 export const SimulatedSideBody = named('SimulatedSideBody', () =>
   z.object({
@@ -22,9 +23,11 @@ export const SimulatedSideBody = named('SimulatedSideBody', () =>
   }),
 )
 
+/** A geo database that a simulation has used. */
 export type SimulatedDatabaseBody = BodyOf<typeof SimulatedDatabaseBody>
 export const SimulatedDatabaseBody = named('SimulatedDatabaseBody', () => DatabaseBody().omit({ ageDays: true }))
 
+/** One site before and after a simulated change. */
 export type SimulatedSiteBody = BodyOf<typeof SimulatedSiteBody>
 export const SimulatedSiteBody = named('SimulatedSiteBody', () =>
   SiteBody().pick({ name: true, country: true, latitude: true, longitude: true }),
@@ -32,12 +35,15 @@ export const SimulatedSiteBody = named('SimulatedSiteBody', () =>
 
 const site = () => z.string().nullable().describe('null for clients that get no address')
 
+/** The share of clients that a site gets. */
 export type SiteShareBody = BodyOf<typeof SiteShareBody>
 export const SiteShareBody = named('SiteShareBody', () => z.object({ site: site(), share }))
 
+/** The share of clients that goes from one site to another. */
 export type MoveBody = BodyOf<typeof MoveBody>
 export const MoveBody = named('MoveBody', () => z.object({ from: site(), to: site(), share }))
 
+/** Which sites the networks of one address family get, before and after a change. */
 export type PopulationBody = BodyOf<typeof PopulationBody>
 export const PopulationBody = named('PopulationBody', () =>
   z
@@ -51,6 +57,7 @@ export const PopulationBody = named('PopulationBody', () =>
     .describe('A group of clients, with the sites that they get before and after the change.'),
 )
 
+/** Which sites the clients get before and after a change, weighted by use. */
 export type WeightedBody = BodyOf<typeof WeightedBody>
 export const WeightedBody = named('WeightedBody', () =>
   PopulationBody()
@@ -61,6 +68,7 @@ export const WeightedBody = named('WeightedBody', () =>
     .describe('All clients of a service, weighted by how much they use it.'),
 )
 
+/** The clients of one region in a simulation. */
 export type RegionBody = BodyOf<typeof RegionBody>
 export const RegionBody = named('RegionBody', () =>
   z
@@ -76,9 +84,11 @@ export const countryParts = () => ({
   regions: z.array(RegionBody()).describe('empty if all regions get the same site'),
 })
 
+/** The result of a simulation for each address family. */
 export type FamiliesBody = BodyOf<typeof FamiliesBody>
 export const FamiliesBody = named('FamiliesBody', () => z.object({ ipv4: PopulationBody(), ipv6: PopulationBody() }))
 
+/** The simulated load of a site with a capacity. */
 export type CapacityBody = BodyOf<typeof CapacityBody>
 export const CapacityBody = named('CapacityBody', () =>
   z.object({
@@ -93,6 +103,7 @@ export const CapacityBody = named('CapacityBody', () =>
   }),
 )
 
+/** One service before and after a simulated change. */
 export type SimulatedServiceBody = BodyOf<typeof SimulatedServiceBody>
 export const SimulatedServiceBody = named('SimulatedServiceBody', () =>
   FamiliesBody().extend({
@@ -140,6 +151,7 @@ const siteDemand = () =>
     exceeded: z.boolean().nullable().describe('whether the rate after the change is above the capacity'),
   })
 
+/** The recorded queries by which a simulation weighs its clients. */
 export type DemandBody = BodyOf<typeof DemandBody>
 export const DemandBody = named('DemandBody', () =>
   z.object({
@@ -184,7 +196,9 @@ export const SimulationBody = named('SimulationBody', () =>
 
 const sites = z.array(z.string()).default([])
 
+/** A state that a simulation assumes for a target. */
 export type StateChange = NonNullable<SimulationRequest['set']>[number]
+/** The request for a simulation. */
 export type SimulationRequest = Sent<typeof SimulationRequest>
 export const SimulationRequest = z
   .strictObject({
@@ -206,6 +220,7 @@ export const SimulationRequest = z
     'send either "service" or "name", not both',
   )
   .refine(namesConfiguration, NO_CONFIGURATION)
+/** The request for a simulation, as the server reads it. */
 export type WhatIf = Unchanged<z.output<typeof SimulationRequest>>
 
 /** The route that simulates a change. */

@@ -9,8 +9,8 @@ import { type Owner, ownRollouts, previousOf } from '../owners.ts'
 import type { RolloutDriver } from '../rollout-driver.ts'
 
 /**
- * With `since`, it goes back to that rollout, as far as this server has the files. Undefined if the owner has applied nothing, if its
- * rollout is running, or if this server lacks the files before the latest change.
+ * The latest change of an owner, for a plan. With `since`, it goes back to that rollout, as far as this server has the files. Undefined if
+ * the owner has applied nothing, if its rollout is running, or if this server lacks the files before the latest change.
  */
 export async function findLatestChange(
   { served, loader }: Server,
@@ -34,7 +34,7 @@ export async function findLatestChange(
   return undefined
 }
 
-/** The other owners keep their present files. */
+/** The revision without the change of a rollout. The other owners keep their present files. */
 async function revisionWithout(
   rollout: Rollout,
   isHead: boolean,

@@ -9,7 +9,7 @@ export interface Refusal {
   readonly message: string
 }
 
-/** The message says what is wrong, and what to do. */
+/** Makes a refusal. The message says what is wrong, and what to do. */
 export function refuse(status: Refusal['status'], message: string): Refusal {
   return { action: 'refuse', status, message }
 }

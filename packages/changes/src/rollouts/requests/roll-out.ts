@@ -11,6 +11,7 @@ import { ROLLOUT_DEADLINE_MS } from '../step-rollouts.ts'
 import { WAITING_MAX } from '../turns.ts'
 import { orThrowRefusal, refuseBeside, refuseIfChanged } from './refusals.ts'
 
+/** The response to a request that begins a rollout. */
 export type BegunBody = Output<'POST /api/v1/rollouts'>
 
 /** What an owner asks for. */
@@ -26,6 +27,7 @@ export interface Change {
   readonly prepare: (inForce: RevisionFiles | undefined, signal: AbortSignal) => Promise<PreparedChange | undefined>
 }
 
+/** The revision that a request has led to, with its warnings. */
 export interface PreparedChange extends Pick<BegunBody, 'warnings' | 'chains'> {
   /** Undefined for each server's own files. */
   readonly revision: RevisionFiles | undefined
@@ -131,7 +133,7 @@ async function attemptInTurn(
   }
 }
 
-/** Undefined if the fleet is no longer free when the change is prepared. */
+/** Prepares a change, and begins its rollout. Undefined if the fleet is no longer free when the change is prepared. */
 async function attempt(
   { host }: Server,
   rollouts: RolloutDriver,
@@ -161,10 +163,10 @@ async function attempt(
   return { id: await rollouts.begin(asked, packed), hasBegun: true, found }
 }
 
-/** As much as a ledger takes. */
+/** The most characters of a plan that a ledger takes. */
 const PLAN_MAX = 4000
 
-/** Throws an ApiError if the result is too large. */
+/** Compresses a revision. Throws an ApiError if the result is too large. */
 export async function compress({ compression }: Host, revision: RevisionFiles): Promise<PackedRevision> {
   const packed = await compressRevision(compression, revision)
   if (packed.gzipped.length <= PACKED_OCTETS_MAX) return packed
@@ -172,6 +174,7 @@ export async function compress({ compression }: Host, revision: RevisionFiles): 
   throw new ApiError(413, `the revision has ${sizes}: transfer some of its zones from a primary`)
 }
 
+/** A rollout as the API shows it. */
 export function bodyOf(rollouts: RolloutDriver, id: string): BegunBody {
   return rollouts.list().rollouts.find((one) => one.id === id)!
 }

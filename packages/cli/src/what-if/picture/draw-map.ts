@@ -9,6 +9,7 @@ const NORTH = 84
 const SOUTH = -57
 
 const TOP: number = -equalEarth(NORTH, 0, MAP_WIDTH)[1] + 2
+/** The height of a map in units of the picture. */
 export const MAP_HEIGHT: number = Math.ceil(TOP + equalEarth(SOUTH, 0, MAP_WIDTH)[1] + 2)
 
 /** Draws one map of MAP_WIDTH by MAP_HEIGHT units, from its upper left corner. */

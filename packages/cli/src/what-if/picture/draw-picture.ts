@@ -52,11 +52,13 @@ function wrapLines(text: string): string[] {
   return text.match(new RegExp(`.{1,${LINE_CHARACTERS}}(?: |$)`, 'g')) ?? [text]
 }
 
+/** The caption of the map of each moment. */
 export const WHEN: Readonly<Record<Moment, string>> = {
   before: 'Now',
   after: 'After (faded: no change)',
   only: '',
 }
 
+/** The sentence that says how to read a map. */
 export const EXPLANATION =
   'Each country or region in the colour of the site that most of its clients get; stripes where a second site has a fifth of a country.'

@@ -15,7 +15,7 @@ export interface Grants {
   readonly closeSession: (session: string, nowMs: number) => void
 }
 
-/** At most a working day; then the user has to sign in again. */
+/** For how long a session lasts: at most a working day. Then the user has to sign in again. */
 export const SESSION_MS: number = 12 * 3_600_000
 
 /**

@@ -20,6 +20,7 @@ interface GuardedRequest extends Shown {
   readonly team?: string | undefined
 }
 
+/** The settings by which `guard` admits the requests to one address of the API. */
 export interface GuardRules {
   /** `readers` and `proxy` are read for each request: a reload may change them. */
   readonly readers: ControlConfiguration['readers']

@@ -41,6 +41,6 @@ export function countValues(json: Uint8Array): number {
 
 const [QUOTE, BACKSLASH, COMMA, BRACKET, BRACE] = Buffer.from('"\\,[{')
 
-/** Several times an override with the longest reason and author. */
+/** The usual size limit of a body: several times an override with the longest reason and author. */
 export const USUAL_KIB = 16
 const VALUES_MAX = 100_000

@@ -18,6 +18,7 @@ export interface TokenFile {
   readonly problem?: string
 }
 
+/** The tokens of a server without a token file. */
 export const NO_TOKENS: TokenFile = { tokens: [], text: undefined }
 
 /** What a file allows at the start of a server. */

@@ -7,6 +7,7 @@ import type { Endpoint, HealthTable } from '@windrose/steering'
 import { copyHealth, healthOf, isHealthy, isShedding, setHealth, takesLoad, withFullDrain } from '@windrose/steering'
 import { formatPoolId, type OverrideTarget, parseEndpointId, poolOfId } from '@windrose/text'
 
+/** The predicted load of each site. */
 export type SiteLoads = ClientsBody['loads']
 type FullSites = Parameters<typeof formatOverload>[0]
 type LossPrediction = ReturnType<LossPredictor['predict']>

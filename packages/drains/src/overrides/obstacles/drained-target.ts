@@ -23,7 +23,9 @@ export interface DrainedTarget {
   readonly reliability: Reliability
 }
 
-/** Pipelines ask every second, so it reads only the services that the target concerns. */
+/**
+ * Reads the endpoints and services of a drain's target. Pipelines ask every second, so it reads only the services that the target concerns.
+ */
 export function readTarget(fleet: Fleet, target: OverrideTarget): DrainedTarget {
   const { endpointIndex: index, verdicts } = fleet
   const scopes = SCOPES.getOrInsertComputed(index, () => new WeakMap())
@@ -72,10 +74,12 @@ function findScope({ configuration }: EndpointIndex, target: OverrideTarget): Sc
   return { rows, services, nearby, nearbyOf }
 }
 
+/** The endpoints in some rows of the health table. */
 export function endpointsIn({ index }: DrainedTarget, rows: Iterable<number>): readonly Endpoint[] {
   return [...rows].map((row) => index.configuration.endpoints[row]!.endpoint)
 }
 
+/** The record of an endpoint near a drained target. */
 export function recordOf({ records }: DrainedTarget, { index }: Endpoint): EndpointRecord {
   return records.get(index)!
 }

@@ -67,7 +67,7 @@ function listFates(
   })
 }
 
-/** A warning. Only the loss of an address names its family, because the other kinds mostly hit both. */
+/** The warning about a detour. Only the loss of an address names its family, because the other kinds mostly hit both. */
 export function describeDetour({ service, family, kind, sites }: DetourBody): string {
   if (kind === 'no_address') return `${service}: some clients lose their ${family === 'ipv4' ? 'IPv4' : 'IPv6'} address`
   if (kind === 'stays') return `${service}: some clients stay at ${formatList(sites)}`

@@ -56,7 +56,9 @@ interface Reasons {
   readonly other_override: Reason
 }
 
+/** The kinds of reason against a drain. */
 export type ObstacleKind = keyof Reasons
+/** A reason against a drain, of one of these kinds. */
 export type Obstacle<Kind extends ObstacleKind> = { [One in Kind]: Reasons[One] & { readonly kind: One } }[Kind]
 
 /**

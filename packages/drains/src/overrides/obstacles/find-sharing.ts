@@ -60,7 +60,7 @@ function listTwins({ kind }: OverrideTarget, { index, rows }: DrainedTarget): re
   )
 }
 
-/** Two endpoints with one address are different machines if their checks go to different ones. */
+/** Whether two endpoints with one address are different machines. They are if their checks go to different ones. */
 function isAnycast(first: ConfiguredEndpoint, second: ConfiguredEndpoint): boolean {
   return (
     first.checkAddress !== undefined && second.checkAddress !== undefined && first.checkAddress !== second.checkAddress

@@ -32,6 +32,7 @@ interface Situation extends DrainedTarget {
   readonly deploy: Deploying | undefined
 }
 
+/** What is known of the other deploys, when a deploy asks for obstacles. */
 export interface Deploying {
   /** Whether the command of another deploy has stopped. */
   readonly isAbandoned: (drain: Override) => boolean
@@ -39,6 +40,7 @@ export interface Deploying {
 
 type Ranking = ReturnType<typeof rankOverrides>
 
+/** A service whose clients would still get a drained target. */
 export type Staying = DrainBody['staying'][number] & {
   /** Another deploy that has drained an endpoint that these clients might get. */
   readonly rival: Override | undefined
@@ -78,7 +80,10 @@ export function findStaying(
   })
 }
 
-/** Each kind of client is asked as if the target were its nearest site, which saves a decision for every order of the sites. */
+/**
+ * Whether the drain leaves these clients a working address. Each kind of client is asked as if the target were its nearest site, which
+ * saves a decision for every order of the sites.
+ */
 function isSpared(dependants: Dependants, family: Family, situation: Situation): boolean {
   const { service, clients, pools } = dependants
   const { index, rows, health, checked, deploy } = situation
@@ -139,7 +144,7 @@ function hasNothingToLose(all: readonly Endpoint[], situation: Situation): boole
   return living.length === 0 || (living.every(halfWorks) && inService.some(isEqual))
 }
 
-/** No vantage sees it up, or none ever has. */
+/** Whether no vantage sees an endpoint up, or none ever has. */
 function isDead(cell: EndpointHealth): boolean {
   return presentResult(cell) === Verdict.down ? !isDisputed(cell) : isNeverUp(cell)
 }

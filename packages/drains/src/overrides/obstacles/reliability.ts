@@ -70,7 +70,13 @@ export class Reliability {
   }
 }
 
-/** This is shorter than a usual TTL, so a deploy notices before its command that the other pool has died. */
+/**
+ * For how long an endpoint that was up shows life. This is shorter than a usual TTL, so a deploy notices before its command that the other
+ * pool has died.
+ */
 const LATELY_MS = 15_000
-/** A score rests on few probes, so those of equal pools can differ by nearly this much. */
+/**
+ * The points by which one endpoint must be better than another. A score rests on few probes, so those of equal pools can differ by nearly
+ * this much.
+ */
 const CLEAR_PERCENT = 25

@@ -1,15 +1,16 @@
 import * as z from 'zod'
 import { fieldsOf } from './fields-of.ts'
 
-/** Epoch milliseconds that a Date can hold (ECMA-262, 21.4.1.1). */
+/** The schema of epoch milliseconds that a Date can hold (ECMA-262, 21.4.1.1). */
 export const TIME: z.ZodNumber = z.number().min(-8.64e15).max(8.64e15)
 
-/** A negative number reads as 0. */
+/** The schema of an amount. A negative number reads as 0. */
 export const AMOUNT: z.ZodType<number> = z.number().transform((amount) => Math.max(0, amount))
 
+/** A function that tests the type of a value. */
 export type TypeGuard<T> = (value: unknown) => value is T
 
-/** Tests a value, but does not copy it: a server passes on the fields that only a later release knows. */
+/** Makes a type guard from a schema. It does not copy the value, because a server passes on the fields that only a later release knows. */
 export function guardOf<T>(schema: z.ZodType): TypeGuard<T> {
   return (value): value is T => schema.safeParse(value).success
 }

@@ -62,7 +62,7 @@ interface Level<T> {
   readonly entries: Map<string, Sized<T>>
   octets: number
   isChanged: boolean
-  /** Its part in the stores has values that a smaller level has replaced. */
+  /** Whether its part in the stores has values that a smaller level has replaced. */
   hasOutdated: boolean
 }
 
@@ -82,5 +82,5 @@ function put<T>(level: Level<T>, key: string, entry: Sized<T>): void {
   level.isChanged = true
 }
 
-/** The last level has no limit of its own: the owner of the map limits its size. */
+/** The size limit of each level. The last has none: the owner of the map limits its size. */
 const LEVEL_OCTETS = [512, 4096, 32_768, 262_144, 2_097_152, Number.POSITIVE_INFINITY]

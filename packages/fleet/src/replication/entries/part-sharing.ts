@@ -44,7 +44,9 @@ export class SharedParts {
     this.#replicator = replicator
   }
 
-  /** Throws if a part with `onRecalled` comes after the first beat: the stores may have been read without it. */
+  /**
+   * Registers the owner of a part. Throws if a part with `onRecalled` comes after the first beat: the stores may have been read without it.
+   */
   share<Body>(name: PartName, { read, onReceived, isReady, onRecalled }: PartOptions<Body>): SharedPart<Body> {
     const replicator = this.#replicator
     const bodies = new WeakMap<PeerPart, Body>()

@@ -3,9 +3,10 @@ import { packStates, positionsIn, type TargetList, TargetState, unpackStates } f
 /** The marks that travel in a beat beside the states: by the hash of a target list, packed as states, with "up" for a mark. */
 export type PackedMarks = Readonly<Record<string, string>>
 
+/** The marks of a process without passive targets. */
 export const NO_MARKS: ReadonlySet<string> = new Set()
 
-/** `passive` are the ids of targets. Undefined if the lists have none of them, so that other fleets send nothing. */
+/** Packs the ids of passive targets for a beat. Gives undefined if the lists have none of them, so that other fleets send nothing. */
 export function packMarks(lists: readonly TargetList[], passive: ReadonlySet<string>): PackedMarks | undefined {
   const packed = lists.flatMap((list) => {
     const positions = [...passive].flatMap((id) => positionsIn(list).get(id) ?? [])

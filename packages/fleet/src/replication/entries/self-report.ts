@@ -11,7 +11,10 @@ export class SelfReport {
     this.#prober = prober
   }
 
-  /** `targets` are those of the prober that may lack a state. `now` is in milliseconds of LivedClock, `timeMs` in epoch milliseconds. */
+  /**
+   * Makes the fields for the next beat. `targets` are those of the prober that may lack a state. `now` is in milliseconds of LivedClock,
+   * `timeMs` in epoch milliseconds.
+   */
   make(
     targets: Iterable<ProbeTarget>,
     now: number,
@@ -35,7 +38,10 @@ export class SelfReport {
   }
 }
 
-/** Readers parse a body only if it has changed, so the time must not change with every beat. */
+/**
+ * The step to which the time in a beat is rounded. Readers parse a body only if it has changed, so the time must not change with every
+ * beat.
+ */
 const CLOCK_STEP_MS = 10_000
 const COUNT_MS = 1000
 /** Each target that was read delays the next count by this long, which keeps the thread free when there are very many. */

@@ -36,21 +36,21 @@ export interface Denial {
 
 /** The body of a beat of a server. An agent sends only the first fields, up to `behind`. */
 export interface ServerBody {
-  /** The process was stopped on purpose, so it is not reported as lost. */
+  /** Whether the process was stopped on purpose, so that it is not reported as lost. */
   readonly left?: boolean
-  /** The process is cut off: no control server answers, and it does not vote. */
+  /** Whether the process is cut off: no control server answers, and it does not vote. */
   readonly cut: boolean
   /** Its check results, packed, by the hash of the target list. */
   readonly words: Readonly<Record<string, string>>
   /** The passive targets among its "down". Absent if there are none. */
   readonly passive?: PackedMarks | undefined
-  /** Only of servers: some "down" is from a timing on trial, so it says nothing about twins. */
+  /** Whether some "down" of a server is from a timing on trial, so that it says nothing about twins. */
   readonly onTrial?: boolean | undefined
-  /** Absent while all its targets pass. */
+  /** Its failed counted probes. Absent while all its targets pass. */
   readonly counted?: CountedProbes | undefined
-  /** Absent unless quick samples have found something. */
+  /** What its quick samples have found, if anything. */
   readonly early?: EarlyScores | undefined
-  /** Absent unless some target is in doubt. */
+  /** The running counts of its targets in doubt, if there are any. */
   readonly sampled?: SampleCounts | undefined
   /** The version of windrose. */
   readonly version: string
@@ -65,15 +65,15 @@ export interface ServerBody {
     | undefined
   /** Its time of day in epoch milliseconds, rounded to CLOCK_STEP_MS. */
   readonly time?: number | undefined
-  /** Absent if it can run all its checks. */
+  /** The checks that it cannot run, if there are any. */
   readonly blind?: BlindChecks | undefined
   readonly limited?: readonly LimitedCheck[] | undefined
-  /** Absent if its probes are on time. */
+  /** The check whose probes are furthest behind; absent if all are on time. */
   readonly behind?: Behind | undefined
   /** For how many milliseconds it has run without a pause or a cut. */
   readonly steady?: number
   readonly revision: string
-  /** Equal where only comments differ. */
+  /** The hash of its configuration without comments. */
   readonly bareRevision?: string | undefined
   /** A digest of all verdicts that it steers by. Servers with the same revision and digest give the same answers. */
   readonly digest: string
@@ -99,7 +99,7 @@ export interface ServerBody {
 const PRINTABLE = z.string().transform((text) => printableText(text))
 const TEXT = PRINTABLE.catch('')
 const FLAG = z.boolean().catch(false)
-/** Operators paste the name of an agent's user into a shell, and into redis-cli. */
+/** A user name that needs no quoting. Operators paste the name of an agent's user into a shell, and into redis-cli. */
 const PLAIN_USER = /^\w[\w.@-]{0,199}$/
 const STORES_MAX = 100
 /** The most certificates that an agent reports at a time. */

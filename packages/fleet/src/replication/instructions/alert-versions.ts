@@ -13,6 +13,7 @@ export function alertEndOf(clearing: Clearing | undefined): keyof typeof ALERT_E
   return clearing.by.endsWith(ALERT_ENDS.resolved) ? 'resolved' : 'undrained'
 }
 
+/** Whether alerts have made this drain. */
 export function isAlertDrain({ id }: Override): boolean {
   return id.startsWith('alert-')
 }
@@ -95,9 +96,13 @@ export function tidyAlertEnds(set: GrowingSet<AlertEnd>, timeMs: number): Growin
   return kept.length === set.made.size ? set : { ...set, made: new Map(kept.map((one) => [one.id, one])) }
 }
 
+/** The most ends of alerts that are kept. */
 export const ALERT_ENDS_MAX = 2000
 
-/** Such a version needs no clearing: any server that brings it back learns of the later ones, and forgets it too. */
+/**
+ * Whether enough later versions of a drain exist. Such a version needs no clearing: any server that brings it back learns of the later
+ * ones, and forgets it too.
+ */
 function isOutdated({ alerts, createdAt }: Override, versions: readonly Override[]): boolean {
   if (alerts === undefined) return false
   let later = 0
@@ -107,7 +112,7 @@ function isOutdated({ alerts, createdAt }: Override, versions: readonly Override
 }
 
 const OCTETS = new WeakMap<Override, number>()
-/** Enough to join the versions that servers make at the same time. */
+/** The versions of a drain that are kept: enough to join those that servers make at the same time. */
 const VERSIONS_KEPT = 8
 const PROTECTED_MS = 600_000
 const ENDED_OCTETS = 512 * 1024

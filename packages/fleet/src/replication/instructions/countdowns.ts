@@ -10,6 +10,7 @@ export interface PublishedEnds {
   readonly at: Readonly<Record<string, number>>
 }
 
+/** The schema of `PublishedEnds`. */
 export const PUBLISHED_ENDS: z.ZodType<PublishedEnds | undefined> = z
   .object({ start: z.number(), at: goodFields(TIME) })
   .optional()
@@ -33,7 +34,7 @@ export class Countdowns {
     this.#monotonicMs = monotonicMs
   }
 
-  /** For an instruction that this server has just made. */
+  /** Starts the countdown of an instruction that this server has just made. */
   start({ id, expiresAt }: Instruction, timeMs: number): void {
     if (expiresAt !== undefined && !this.#ends.has(id)) this.#set(id, this.#monotonicMs() + expiresAt - timeMs)
   }
@@ -54,7 +55,7 @@ export class Countdowns {
     for (const id of this.#shifts.keys()) if (!made.has(id)) this.#shifts.delete(id)
   }
 
-  /** Undefined if there are none. */
+  /** The ends to send to other servers; undefined if there are none. */
   published(start: number): PublishedEnds | undefined {
     return this.#ends.size === 0 ? undefined : { start, at: Object.fromEntries(this.#ends) }
   }
@@ -99,7 +100,7 @@ export class Countdowns {
   }
 }
 
-/** Smaller changes are not worth a new list. */
+/** The smallest shift that is applied. Smaller ones are not worth a new list. */
 const STEP_MS = 2000
 
 function shifted<T extends Instruction & Pick<Override, 'alerts'>>(one: T, ms: number): T {

@@ -32,7 +32,7 @@ export interface SavedSet<T extends Instruction> {
   readonly cleared: readonly Clearing[]
   /** The ids of entries that were cleared long ago, as `formatRange` prints them. */
   readonly gone?: readonly string[]
-  /** Those of its `SetView`. */
+  /** The notes of its `SetView`. */
   readonly notes?: object
 }
 
@@ -40,11 +40,12 @@ export interface SavedSet<T extends Instruction> {
 export interface SetView<T extends Instruction> {
   /** Takes the entries in force, the planned ones, and the unchecked notes of others. `noted`: only its notes have changed. */
   update(inForce: readonly T[], planned: readonly T[], received: readonly unknown[]): 'moved' | 'noted' | undefined
-  /** One or more entries with the same id. */
+  /** An entry as it applies here: one or more entries with the same id. */
   show(one: T): readonly T[]
   readonly notes: object | undefined
 }
 
+/** The entries and clearings that a caller adds to a set. */
 export interface SetChange<T extends Instruction> extends Partial<SavedSet<T>> {
   /** Whether the ends of `made` were asked for as durations from now, not as times of day. */
   readonly isForDuration?: boolean
@@ -55,7 +56,10 @@ export interface SetContext {
   readonly parts: Pick<Sharing, 'share'>
   /** Epoch milliseconds. */
   readonly timeMs: () => number
-  /** Without them, entries end by the time of day alone. `start` tells this process from others of its name. */
+  /**
+   * The monotonic clock for countdowns. Without it, entries end by the time of day alone. `start` tells this process from others of its
+   * name.
+   */
   readonly timers?: {
     readonly start: number
     readonly monotonicMs: () => number
@@ -271,7 +275,7 @@ export class FleetSet<T extends Instruction> {
     }
   }
 
-  /** Once the clocks agree, shifted times are the true ones. */
+  /** Takes the shifted times for the true ones, once the clocks agree. */
   #settleTimes(): void {
     if (!this.#countdowns.hasShifts || this.#context.timers?.uptimes.doClocksAgree !== true) return
     this.#countdowns.settle()

@@ -6,12 +6,13 @@ import { isAlertEnd, isChallenge, isOverride, isRevocation, logOverride } from '
 import { FollowedOverrides } from './renames/followed-overrides.ts'
 import type { LaidOut } from './renames/layout.ts'
 
-/** Each name is also that of a part, and of a field of the state file. */
+/** The names of the sets. Each is also that of a part, and of a field of the state file. */
 const NAMES = ['overrides', 'challenges', 'revoked', 'resolved'] as const
 
 /** The sets from a state file or another process. Each set checks its own entries. */
 type UncheckedSets = { readonly [Name in (typeof NAMES)[number]]?: unknown }
 
+/** All sets of instructions, as the state file has them. */
 export interface SavedInstructions {
   readonly overrides: SavedSet<Override>
   readonly challenges: SavedSet<Challenge>

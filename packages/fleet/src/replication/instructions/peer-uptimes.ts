@@ -33,7 +33,7 @@ export class PeerUptimes {
     this.#clock = clock
   }
 
-  /** Call it when beats have arrived. */
+  /** Measures the leads. Call it when beats have arrived. */
   measure(received: ReadonlyMap<string, PeerEntry>): void {
     const now = this.#clock.monotonicMs()
     const measured = new Map<string, Measured>()
@@ -54,7 +54,10 @@ export class PeerUptimes {
     this.#measured = measured
   }
 
-  /** Undefined until beats have agreed for a while: one beat may have lain in a store for a day. */
+  /**
+   * The lead of another server's clock. It is undefined until beats have agreed for a while, because one beat may have lain in a store for
+   * a day.
+   */
   leadOf(key: string): Lead | undefined {
     const known = this.#measured.get(key)
     return known !== undefined && known.to - known.lead.from >= JITTER_MS ? known.lead : undefined
@@ -70,5 +73,5 @@ export class PeerUptimes {
 }
 
 const JITTER_MS = 2 * BEAT_MS
-/** Clocks that differ by less count as equal. */
+/** The difference below which two clocks count as equal. */
 export const EQUAL_MS = 10_000

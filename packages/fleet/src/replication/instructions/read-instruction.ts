@@ -5,6 +5,7 @@ import { formatOverrideTarget, type OverrideTarget } from '@windrose/text'
 import * as z from 'zod'
 import { guardOf, TIME, type TypeGuard } from '../entries/foreign-data.ts'
 
+/** Logs that an override was made, has begun, has expired or was cleared. */
 export function logOverride(
   log: Log,
   event: 'began' | 'expired',
@@ -15,6 +16,7 @@ export function logOverride(
   log.info(fields, `${action} of ${name} ${event} (${author}: ${reason})`)
 }
 
+/** The schema of an override's target. */
 export const TARGET: z.ZodType<OverrideTarget> = z.union([
   z.object({ kind: z.literal('site'), site: z.string() }),
   z.object({ kind: z.literal('team'), team: z.string(), site: z.string() }),

@@ -20,12 +20,12 @@ export class KeyedReader {
     this.#names = levelNames(map)
   }
 
-  /** Not validated. */
+  /** The value of a key. It is not validated. */
   get(key: string): unknown {
     return this.#entries.get(key)?.value
   }
 
-  /** With the keys of tombstones. */
+  /** All keys, also those of tombstones. */
   keys(): Iterable<string> {
     return this.#entries.keys()
   }
@@ -89,5 +89,5 @@ function isSequence(value: unknown): value is number {
 
 /** The sequence number of all that an earlier process wrote. */
 const EARLIER = -1
-/** Of one writer, with tombstones. Further keys are skipped. */
+/** The most keys of one writer, with tombstones. Further keys are skipped. */
 const KEYS_MAX = 1_000_000

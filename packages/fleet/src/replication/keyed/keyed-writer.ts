@@ -25,7 +25,7 @@ export class KeyedWriter {
     this.#replicator = replicator
   }
 
-  /** Does nothing if the key has an equal value. */
+  /** Sets the value of a key. Does nothing if it has an equal one. */
   set(key: string, value: unknown): void {
     if (JSON.stringify(this.#values.get(key)) === JSON.stringify(value)) return
     this.#levels ??= this.#openLevels()

@@ -15,12 +15,12 @@ export class SourceDigest {
   readonly #changedAt = new Float64Array(GROUPS).fill(Number.NEGATIVE_INFINITY)
   #text = ''
 
-  /** Empty without endpoints of sources. */
+  /** The digest; empty without endpoints of sources. */
   get text(): string {
     return this.#text
   }
 
-  /** Call it at every beat. `now` is in milliseconds of LivedClock. */
+  /** Computes the digest again. Call it at every beat. `now` is in milliseconds of LivedClock. */
   update(endpointIndex: EndpointIndex, now: number): void {
     const { configuration, table } = endpointIndex
     const sums = new Int32Array(GROUPS)
@@ -70,5 +70,5 @@ function mix(hash: number, value: number): number {
 
 const GROUPS = 16
 const BLANK = '-'
-/** By then a change has reached the others, and their digests have come back. */
+/** The time after which a change has reached the others, and their digests have come back. */
 const SETTLED_MS = 3 * BEAT_MS

@@ -105,7 +105,7 @@ export class WantedChecks {
   readonly #reader = new KeyedReader('wants', CHECK)
   #checks: readonly unknown[] = []
 
-  /** They are not validated. Returns the same array as long as nothing changes. */
+  /** The checks that a server wants, not validated. It is the same array as long as nothing changes. */
   read(server: KeyedEntries): readonly unknown[] {
     if (this.#reader.read(server).length > 0)
       this.#checks = [...this.#reader.keys()].map((key) => this.#reader.get(key))

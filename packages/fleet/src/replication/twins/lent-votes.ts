@@ -16,6 +16,7 @@ import type { FleetProber } from '../fleet-prober.ts'
 import { type Findings, repeatFindings, withTwins } from './findings.ts'
 import { NO_TWINS, type TwinIds } from './twin-targets.ts'
 
+/** The part of a prober that gives its results. */
 export type OwnResults = Pick<Prober, 'states' | 'detail' | 'revision'> &
   Pick<FleetProber, 'counted' | 'early' | 'sampled' | 'passive'>
 
@@ -44,7 +45,7 @@ export class LentVotes {
     this.#prober = prober
   }
 
-  /** Call it before the results are read. */
+  /** Takes the present targets and their twins. Call it before the results are read. */
   update(
     { list, common, targets, endpointsOf }: EndpointIndex,
     { twins, published }: OtherTargets,
@@ -145,5 +146,5 @@ export class LentVotes {
 const LISTS = new LastResult<readonly [readonly TargetList[], readonly [TargetIds, number]]>()
 const STATES = new LastResult<Uint8Array>()
 const PASSIVE = new LastResult<ReadonlySet<string>>()
-/** The details of all lists must fit into one part. */
+/** The most lists in which a server votes. The details of all lists must fit into one part. */
 const LISTS_MAX = 4

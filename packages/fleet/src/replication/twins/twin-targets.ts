@@ -7,12 +7,13 @@ import { WantedChecks } from '../keyed/wanted-targets.ts'
 
 /** The ids under which others know the targets of this server, because their checks have another timing. */
 export interface TwinIds {
-  /** By the id of an own target. A check of the same name comes first. */
+  /** The ids of the twins, by the id of an own target. A check of the same name comes first. */
   readonly theirs: ReadonlyMap<string, readonly string[]>
   /** The same the other way round. */
   readonly ours: ReadonlyMap<string, readonly string[]>
 }
 
+/** The twins of a fleet in which all checks have the same timing. */
 export const NO_TWINS: TwinIds = { theirs: new Map(), ours: new Map() }
 
 /**
@@ -61,7 +62,7 @@ export class TwinTargets {
   }
 }
 
-/** The checks of their twins, by `keyOf` an own check. */
+/** The checks of the twins, by the `twinKey` of an own check. */
 type Pairs = ReadonlyMap<string, readonly Check[]>
 
 /** `others` has the checks of each other configuration. */
@@ -90,7 +91,7 @@ function keyOf(check: Check): string {
   return KEYS.getOrInsertComputed(check, () => JSON.stringify([check.name, definitionText(check)]))
 }
 
-/** Each service may have a copy of a check, with the names that lead to it. */
+/** The checks without duplicates. Each service may have a copy of a check, with the names that lead to it. */
 function distinct(checks: readonly Check[]): readonly Check[] {
   return [...new Map(checks.map((check) => [keyOf(check), check])).values()]
 }
@@ -124,7 +125,7 @@ function checksIn(list: unknown): readonly Check[] {
   return checks.filter((one) => fieldsOf(one) === (one as object) && !one.isAuxiliary && isShallow(one, DEPTH_MAX))
 }
 
-/** Printing a value recurses, so one that is nested without limit would exhaust the stack. */
+/** Whether a value is nested at most so deeply. Formatting it recurses, so one without a limit would exhaust the stack. */
 function isShallow(value: unknown, depth: number): boolean {
   if (typeof value !== 'object' || value === null) return true
   return depth > 0 && Object.values(value).every((part) => isShallow(part, depth - 1))
@@ -135,7 +136,7 @@ const KEYS = new WeakMap<Check, string>()
 const PAIRS = new LastResult<Pairs>()
 const IDS = new LastResult<TwinIds>()
 const TARGET_IDS = new LastResult<readonly string[]>()
-/** Of one target. Each costs a hash, and room in the beats. */
+/** The most twins of one target. Each costs a hash, and room in the beats. */
 const TWINS_MAX = 4
-/** By then every agent that still votes has read the new list, and has probed it. */
+/** For how long the former checks are kept. By then every agent that still votes has read the new list, and has probed it. */
 const FORMER_MS = 4 * SILENCE_MS

@@ -101,7 +101,7 @@ export class LoadSharing {
     return { load: this.#own, ...(this.#isLeading ? { shares: this.#state } : {}) }
   }
 
-  /** Call it at every beat. `now` is in milliseconds of LivedClock. */
+  /** Measures this server's answer rates. Call it at every beat. `now` is in milliseconds of LivedClock. */
   measure(endpointIndex: EndpointIndex, now: number): void {
     if (!isLimited(endpointIndex)) return
     const counts = this.#counted()
@@ -165,9 +165,10 @@ export class LoadSharing {
   }
 }
 
+/** A server as the election of the deciding one knows it. */
 type ServerName = Pick<Peer, 'vantage' | 'name'>
 
-/** Names are unique only within a vantage, so the vantage decides between equal names. */
+/** Whether a server sorts before another. Names are unique only within a vantage, so the vantage decides between equal names. */
 function isBefore(a: ServerName, b: ServerName): boolean {
   return a.name === b.name ? a.vantage < b.vantage : a.name < b.name
 }

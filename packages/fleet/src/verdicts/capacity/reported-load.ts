@@ -17,6 +17,7 @@ export interface ReportedLoad {
   readonly problem: string | undefined
 }
 
+/** The load of a site before its first report. */
 export const NOTHING_REPORTED: ReportedLoad = {
   figure: undefined,
   ageMs: 0,
@@ -63,16 +64,19 @@ export function answersFor(load: number, { perAnswer, ageMs }: ReportedLoad): nu
   return perAnswer === undefined || ageMs > FIGURE_STANDS_MS ? undefined : load / perAnswer
 }
 
-/** About the delay with which users follow an answer. */
+/** The half-life of the short mean of the answers. About the delay with which users follow an answer. */
 const SENT_HALF_LIFE_MS = 20_000
 const SENT_LONG_HALF_LIFE_MS = 600_000
-/** After a start users arrive one after another, but their load was there from the beginning. */
+/**
+ * The time for which answers are counted before the load is learned. After a start users arrive one after another, but their load was there
+ * from the beginning.
+ */
 const SETTLED_MS = 30_000
 const SENT_MIN = 0.5
 const IDLE_PART = 0.02
 const RISE_PART = 0.3
 const FALL_PART = 0.02
-/** Figures vary by a few percent without a cause. */
+/** The ratio of two figures that is taken for noise. Figures vary by a few percent without a cause. */
 const NOISE = 1.03
 /** How long a site keeps using its last figure: under overload, checks are the first thing to fail. */
 export const FIGURE_STANDS_MS = 300_000

@@ -22,6 +22,7 @@ export interface SiteShare {
   readonly takes: number
 }
 
+/** The shares of a site, with the flows that led to them. */
 export interface SiteState extends SiteShare {
   readonly isUp: boolean
   /** Flow and shares, smoothed in the same way so that one can be divided by the other. */
@@ -31,13 +32,14 @@ export interface SiteState extends SiteShare {
   readonly most: number | undefined
 }
 
-/** Plain data. */
+/** The shares of all sites, as plain data that servers exchange. */
 export interface CapacityState {
   readonly sites: Readonly<Record<string, SiteState>>
   /** Answers a second that need another site than the preferred one, smoothed like the flows. */
   readonly sought: number
 }
 
+/** The state in which every site keeps all its clients. */
 export const NOBODY_MOVED: CapacityState = { sites: {}, sought: 0 }
 
 /**

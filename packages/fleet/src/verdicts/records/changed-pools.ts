@@ -9,7 +9,7 @@ import { countFalls, type PoolSight, updatePool } from './update-pool.ts'
 
 type Configured = IndexedConfiguration['endpoints'][number]
 
-/** There may be a hundred thousand pools, so a step reads only those in which an endpoint has changed. */
+/** The pools in which an endpoint has changed. There may be a hundred thousand pools, so a step reads only these. */
 export class ChangedPools {
   readonly #records: Records
   /** Each maps a pool to one of its present or former endpoints. */

@@ -27,11 +27,11 @@ export interface EndpointRecord extends RememberedVerdicts {
   response: 'life' | 'error' | undefined
   /** If it ranks lower because most vantages have never reached it: these vantages. */
   unreachedFrom: readonly string[] | undefined
-  /** It is not ready, and a ready endpoint that is not up either responds. */
+  /** Whether it is not ready, and a ready endpoint that is not up either responds. */
   isOutranked: boolean
   /** A source has added it, and it is not warm yet: the number of warm endpoints that its pool had then. With 0 it has no ramp. */
   warmBefore: number | undefined
-  /** A revision on trial has changed its checks, so it keeps its verdict. */
+  /** Whether a revision on trial has changed its checks, so that it keeps its verdict. */
   isOnTrial: boolean
   /** Whether it is ejected as a bad machine. That has an effect only while it `isLeftOut`, because its pool can spare it. */
   move: Move
@@ -50,6 +50,7 @@ export interface EndpointRecord extends RememberedVerdicts {
   scoreExcusedUntil: LivedTime | undefined
 }
 
+/** The record of an endpoint that joins the configuration. `known` are its verdicts from before. */
 export function newEndpoint(endpoint: Endpoint, pool: PoolRecord, known?: RememberedVerdicts): EndpointRecord {
   return {
     id: endpoint.id,
@@ -72,19 +73,23 @@ export function newEndpoint(endpoint: Endpoint, pool: PoolRecord, known?: Rememb
   }
 }
 
+/** The memory of an endpoint's verdict in one view. */
 export function memoryIn({ memory, views }: RememberedVerdicts, view: string): EndpointMemory {
   return view === GLOBAL ? memory : (views?.get(view) ?? NO_MEMORY)
 }
 
+/** Stores the memory of an endpoint's verdict in one view. */
 export function setMemory(record: RememberedVerdicts, view: string, memory: EndpointMemory): void {
   if (view === GLOBAL) record.memory = memory
   else record.views = new Map(record.views).set(view, memory)
 }
 
+/** Whether an operator keeps all clients off the endpoint now. */
 export function isKeptOut({ keptOutUntil }: EndpointRecord): boolean {
   return keptOutUntil === NO_END
 }
 
+/** Whether the endpoint has not worked since it was kept out, and still has time to return. */
 export function isInMaintenance({ maintenanceUntil }: EndpointRecord): boolean {
   return maintenanceUntil !== undefined
 }

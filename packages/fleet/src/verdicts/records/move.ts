@@ -3,6 +3,7 @@ import * as z from 'zod'
 
 /** The share of its clients that a pool or a machine gives up. `../../unreliable/comparison.ts` explains these states. */
 export const Shed = { none: 0, quarter: 0.25, half: 0.5, all: 1 } as const
+/** One of the values of `Shed`. */
 export type Shed = (typeof Shed)[keyof typeof Shed]
 
 /** The last move of the clients of a pool or a machine that half works. It is saved, and travels between the servers. */
@@ -19,7 +20,7 @@ export interface Move {
   readonly lost: string
 }
 
-/** A state was tried, and had to be taken back. */
+/** Bars a state that was tried and had to be taken back, for some time. */
 export interface Backoff {
   readonly shed: Shed
   /** The requests that failed in it, as a share of those of the place's own clients. */
@@ -29,6 +30,7 @@ export interface Backoff {
   readonly until: LivedTime
 }
 
+/** The move of a place whose clients have never moved. */
 export const NO_MOVE: Move = {
   serial: 0,
   from: Shed.none,
@@ -44,15 +46,17 @@ export function ejectedUntil({ from, to, at, isRecovery }: Move): LivedTime {
   return to === Shed.all ? NO_END : isRecovery && from === Shed.all ? at : LONG_AGO
 }
 
+/** The backoff that bars a state now, if there is one. */
 export function backoffAt({ backoffs }: Move, shed: Shed, now: LivedTime): Backoff | undefined {
   return backoffs.find((one) => one.shed === shed && now < one.until)
 }
 
+/** Whether a move has taken some of the clients away, but not all. */
 export function isShedding({ to }: Move): boolean {
   return to !== Shed.none && to !== Shed.all
 }
 
-/** All servers take the same one of two moves, also if two of them have decided at once. */
+/** Whether a move is later than another. All servers take the same one, also if two of them have decided at once. */
 export function isLater(one: Move, other: Move): boolean {
   return (one.serial - other.serial || one.to - other.to) > 0
 }
@@ -66,7 +70,7 @@ export function onClock(move: Move, aheadMs: number): Move {
 const SHED = z.literal(Object.values(Shed))
 const TIME = z.custom<LivedTime>(Number.isFinite)
 
-/** A move in the state file, or from another server. */
+/** The schema of a move in the state file, or from another server. */
 export const MOVE: z.ZodType<Move> = z.object({
   serial: z.int().positive(),
   from: SHED,

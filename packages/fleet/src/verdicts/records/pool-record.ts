@@ -30,11 +30,11 @@ export interface PoolRecord extends Record<Family, FamilyRecord> {
   unknownUntil: LivedTime
   /** Until when an operator kept clients off each of its endpoints. */
   keptOutUntil: LivedTime
-  /** Some endpoints are dead, and all of these are in maintenance. */
+  /** Whether some endpoints are dead, and all of these are in maintenance. */
   isInMaintenance: boolean
 }
 
-/** A pool with manual failback has failed, but keeps its clients. `../pending-failovers.ts` writes this. */
+/** A failover that waits. A pool with manual failback has failed, but keeps its clients. `../pending-failovers.ts` writes this. */
 export interface PendingFailover {
   readonly at: LivedTime
   /** Probes put it off no further, because a tier that half works is still better than a dead one. */
@@ -43,7 +43,7 @@ export interface PendingFailover {
   readonly roundMs: number
 }
 
-/** No later tier is better. */
+/** The failover of a pool while no later tier is better. */
 export const UNSCHEDULED: PendingFailover = { at: NO_END, latestAt: NO_END, roundMs: 0 }
 
 /** The addresses of one family in a pool. The families fail separately. */
@@ -65,9 +65,9 @@ export interface FamilyRecord {
   readonly failover: PendingFailover | undefined
   /** Until when it had an address that was up. LONG_AGO if this process has never seen one. */
   readonly servedUntil: LivedTime
-  /** It stopped serving because an operator forced a working address down. */
+  /** Whether it stopped serving because an operator forced a working address down. */
   readonly wasForcedDown: boolean
-  /** The best of its addresses. `never up`: all have failed every probe. */
+  /** Whether the best of its addresses. `never up`: all have failed every probe. */
   readonly best: 'alive' | 'not up' | 'never up'
   /** The checks call some address up, whatever an operator has forced. */
   readonly passesChecks: boolean
@@ -90,7 +90,10 @@ export interface FamilyRecord {
  */
 export const REACTIONS = ['noted', 'waiting', 'avoided', 'followed'] as const
 
-/** A pool is up but fails a steady share of its probes, or did so lately. `unreliable/episodes.ts` writes this. */
+/**
+ * The time in which a pool is unreliable. A pool is up but fails a steady share of its probes, or did so lately. `unreliable/episodes.ts`
+ * writes this.
+ */
 export interface Episode<Memory = EndpointMemory> {
   /** It is "down" while the pool is unreliable. */
   memory: Memory
@@ -121,6 +124,7 @@ export const UNSEEN_FAMILY: FamilyRecord = {
   move: NO_MOVE,
 }
 
+/** The record of a pool that joins the configuration. */
 export function newPool(name: string, site: string): PoolRecord {
   return {
     name,
@@ -139,6 +143,7 @@ export function familyKey(pool: PoolRecord, family: Family): string {
   return `${pool.name} ${family}`
 }
 
+/** How the addresses of one family have failed; undefined if they have not. */
 export function failureOf({ state }: FamilyRecord): PoolFailure | undefined {
   return state === 'down' || state === 'small' ? state : undefined
 }
@@ -153,7 +158,7 @@ export function returnsAt(memory: EndpointMemory = STEADY): LivedTime {
   return memory.verdict === TargetState.down ? NO_END : returnedAt(memory)
 }
 
-/** Leaves out what `followEpisode` keeps on the object for this process alone. */
+/** Copies an episode with another memory. It leaves out what `followEpisode` keeps on the object for this process alone. */
 export function copyEpisode<Memory>({ reaction, percent, isEarly }: Episode, memory: Memory): Episode<Memory> {
   return { memory, reaction, percent, isEarly }
 }

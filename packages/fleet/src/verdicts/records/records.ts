@@ -36,12 +36,12 @@ export class Records {
     this.reset(configuration)
   }
 
-  /** By row of the health table. */
+  /** The records of the endpoints, by row of the health table. */
   get rows(): readonly EndpointRecord[] {
     return this.#rows
   }
 
-  /** By `service/site`. */
+  /** The records of the pools, by `service/site`. */
   get pools(): ReadonlyMap<string, PoolRecord> {
     return this.#pools
   }
@@ -60,7 +60,7 @@ export class Records {
     return (this.#endpoints.get(id) ?? this.removed.get(id))?.memory ?? NO_MEMORY
   }
 
-  /** Undefined for a pool that stands for another service. */
+  /** The record of a service's pool at a site; undefined for a pool that stands for another service. */
   poolAt(service: Service, site: string): PoolRecord | undefined {
     return this.#pools.get(poolName(service, site))
   }
@@ -76,7 +76,7 @@ export class Records {
     return (this.find(place) ?? (family && this.#pools.get(name)?.[family]))?.move
   }
 
-  /** Does nothing if there is no such place. */
+  /** Stores the move of a place. Does nothing if there is no such place. */
   setMove(place: string, move: Move): void {
     const [name, family] = splitFamilyKey(place)
     const machine = this.find(place)
@@ -94,7 +94,7 @@ export class Records {
         if (pool[family].move !== NO_MOVE) yield [familyKey(pool, family), pool[family].move]
   }
 
-  /** Grows when `moves` change. */
+  /** A counter that grows when `moves` change. */
   get movesRevision(): number {
     return this.#movesRevision
   }

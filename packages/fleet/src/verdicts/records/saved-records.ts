@@ -33,10 +33,10 @@ export interface SavedRecords {
   }
 }
 
-/** A section that is malformed is left out. */
+/** The records as they were read from the state file. A section that is malformed is left out. */
 export type RestoredRecords = { readonly [Section in keyof SavedRecords]?: SavedRecords[Section] | undefined }
 
-/** Returns after steps of about a millisecond. The records may change between two of them. */
+/** Converts the records for the state file. It yields after about a millisecond of work, and the records may change in between. */
 export function* saveRecords(records: Records, now: LivedTime): Generator<void, SavedRecords> {
   const moves = Object.fromEntries([...records.moves()].map(([place, move]) => [place, onClock(move, -now)]))
   const unreliable = { pools: {}, excused: {}, moves }
@@ -95,12 +95,13 @@ function savePool(pool: PoolRecord, saved: SavedRecords, now: LivedTime): void {
   }
 }
 
-/** A vantage may be called `constructor`. */
+/** The object under a key, which is added if it is missing. The key may be `constructor`, as the name of a vantage. */
 function partOf<T>(section: Record<string, Record<string, T>>, key: string): Record<string, T> {
   if (!Object.hasOwn(section, key)) Object.defineProperty(section, key, { value: {}, enumerable: true })
   return section[key]!
 }
 
+/** Makes the records of a configuration from those in the state file. */
 export function loadRecords(configuration: IndexedConfiguration, saved: RestoredRecords, now: LivedTime): Records {
   const { verdicts = {}, newcomers = {}, absent = [], keeping = [], unreliable, pools } = saved
   const records = new Records(configuration)

@@ -75,7 +75,7 @@ function nextFamily(before: FamilyRecord, present: PresentState, family: Family,
   }
 }
 
-/** A source may list the first endpoints of a pool before they are ready. */
+/** The next state of a family. A source may list the first endpoints of a pool before they are ready. */
 function nextState(before: FamilyRecord, present: PresentState, best: FamilyRecord['best']): FamilyRecord['state'] {
   const wasStarting = before.state === 'empty' || before.state === 'starting'
   const hasLostAll = before.best === 'alive' && best !== 'alive'
@@ -105,7 +105,7 @@ export function countFalls(record: PoolRecord, sight: PoolSight, hasManualFailba
   })
 }
 
-/** Of a pool with manual failback. If a later tier had taken its clients, it would be held. */
+/** Whether a pool with manual failback may have lost clients. If a later tier had taken them, it would be held. */
 function mayHaveLostClients({ service: { pools, steps }, position, health }: PoolSight): boolean {
   if (pools[position]!.endpoints.some(({ index }) => isOnHold(healthOf(health, index)))) return true
   const tiers = allSteps(steps).flatMap((step) => (step.kind === 'failover' ? step.tiers : []))

@@ -23,7 +23,7 @@ import { keyOf, type Members, servicesOf } from './pool-grades.ts'
 /** Asks steering where the clients of a pool go if some pools are in another state. */
 export class ClientMoves {
   readonly #index: EndpointIndex
-  /** One copy of the table serves all questions of a look. */
+  /** A copy of the table, which serves all questions of one evaluation. */
   #health: HealthTable | undefined
 
   constructor(index: EndpointIndex) {
@@ -99,7 +99,7 @@ function gets(keys: ReadonlySet<string>, [first]: Members): boolean {
 
 type Answers = readonly ReadonlySet<string>[]
 
-/** Each look asks the same questions, and the cells of a service seldom change. */
+/** A memo of the answers. Each evaluation asks the same questions, and the cells of a service seldom change. */
 const ANSWERS = new LastResult<Map<string, Answers>>()
-/** A site seldom has more neighbours. */
+/** The most orders of sites that are tried. A site seldom has more neighbours. */
 const ORDERS_MAX = 6

@@ -63,7 +63,10 @@ export class Comparison {
     return isWorse && move.to === Shed.all ? { ...move, serial: move.serial + 1, backoffs } : last
   }
 
-  /** Either side goes on failing for a while after clients were told to leave it. That is no reason for a second step. */
+  /**
+   * Adds the new samples to the cumulative sums. Either side goes on failing for a while after clients were told to leave it. That is no
+   * reason for a second step.
+   */
   #addSamples(move: Move, { further, nearer }: Record<'further' | 'nearer', Shed>, evidence: Evidence): void {
     const { settleMs, now } = evidence
     const ageMs = elapsedMs(move.at, now)
@@ -94,7 +97,10 @@ export class Comparison {
     return (this.#stay.lostMs + share * PRESENT_MS) / (this.#stay.ms + PRESENT_MS)
   }
 
-  /** A score is a cumulative sum too, without the substitute. So each new verdict is proof enough once, while the place fails. */
+  /**
+   * Whether a new verdict of the scores is reason to move. A score is a cumulative sum too, without the substitute. So each new verdict is
+   * proof enough once, while the place fails.
+   */
   #takeVerdict({ own, suspicion }: Evidence): boolean {
     const isNew = suspicion > this.#suspicion && own.isFailing && own.share > MARGIN
     if (isNew || suspicion < this.#suspicion) this.#suspicion = suspicion
@@ -119,8 +125,10 @@ export class Comparison {
 
 /** What the scores say of a place: nothing, a verdict of quick samples, or one of regular probes. */
 export const Suspicion = { none: 0, early: 1, confirmed: 2 } as const
+/** One of the values of `Suspicion`. */
 export type Suspicion = (typeof Suspicion)[keyof typeof Suspicion]
 
+/** What an `OutlierComparison` knows of a place and its substitute at one step. */
 export interface Evidence extends Pick<Move, 'lost'> {
   readonly suspicion: Suspicion
   readonly hasRecovered: boolean
@@ -129,7 +137,7 @@ export interface Evidence extends Pick<Move, 'lost'> {
   readonly substitute: Reading
   readonly taker: Reading
   readonly isSubstituteSuspect: boolean
-  /** The taker has clients of its own, which its overload harms too. */
+  /** Whether the taker has clients of its own, which its overload harms too. */
   readonly isTakerBusy: boolean
   readonly mayLeave: () => boolean
   /** The states that the place can have, in order. */
@@ -154,7 +162,10 @@ export function recall(move: Move, now: LivedTime): Move {
   return { ...move, serial: move.serial + 1, from: move.to, to: Shed.none, at: now, isRecovery: false }
 }
 
-/** Half of the clients go first. All go if regular probes have confirmed the fault, and a relapse goes back to what has worked. */
+/**
+ * The next state in which more clients leave. Half of the clients go first. All go if regular probes have confirmed the fault, and a
+ * relapse goes back to what has worked.
+ */
 function stepFurther(move: Move, { steps, suspicion, now }: Evidence): Shed {
   const isRelapse = move.isRecovery && isRecent(move, now)
   const aim = isRelapse ? move.from : suspicion === Suspicion.confirmed ? Shed.all : Shed.half
@@ -177,19 +188,20 @@ function moveTo(to: Shed, last: Move, cost: number, now: LivedTime): Move {
 }
 
 /**
- * A relapse may be only another burst, which must not keep the clients at a failing substitute. So its cost counts from the second
- * one, and fades. The worse the substitute does, the sooner the clients try their own place again.
+ * The expected cost of sending the clients back. A relapse may be only another burst, which must not keep the clients at a failing
+ * substitute. So its cost counts from the second one, and fades. The worse the substitute does, the sooner the clients try their own place
+ * again.
  */
 function costOfReturn(backoff: Backoff | undefined, awayMs: number): number {
   return backoff !== undefined && backoff.strikes > 1 ? backoff.cost / (1 + awayMs / HALVED_MS) : 0
 }
 
-/** A backoff is remembered for an hour after its end, so that the next one is longer. */
+/** The backoff of a state, also one that has ended. A backoff is remembered for an hour after its end, so that the next one is longer. */
 function rememberedBackoff(move: Move, shed: Shed, now: LivedTime): Backoff | undefined {
   return backoffAt(move, shed, addMs(now, -BACKOFF_MAX_MS))
 }
 
-/** The two sides may have different vantages, as private addresses do. */
+/** The share of failed samples at a vantage. The two sides may have different vantages, as private addresses do. */
 function shareAt({ byVantage, share, isEmpty }: Reading, vantage: string): number {
   return isEmpty ? 1 : (byVantage.get(vantage)?.share ?? share)
 }
@@ -213,12 +225,17 @@ function isMostlyFull(sums: ReadonlyMap<string, number>, { byVantage }: Reading)
 export const MARGIN: number = 1 / PASSES_FOR_A_FAILURE
 /** A place must fail so many times as often as its substitute, which may get worse with more clients. */
 const CLEARLY = 3
-/** In failed probes. The little room above FULL is used up soon after a fault has ended. */
+/**
+ * The cumulative sum at which a vantage is for a move, in failed probes. The little room above it is used up soon after a fault has ended.
+ */
 const FULL = 2.5
 const SUM_MAX = 3.5
 /** In the cost of a state, the present share weighs as much as a stay of this length. */
 const PRESENT_MS = 10_000
-/** Six times as long as a failed try takes, so that such tries add little to the loss. */
+/**
+ * The time after which the cost of a relapse has halved. It is six times as long as a failed try takes, so that such tries add little to
+ * the loss.
+ */
 const HALVED_MS = 180_000
 const STEP_MS = 8000
 const WATCH_MS = 45_000

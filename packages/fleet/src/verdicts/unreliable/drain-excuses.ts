@@ -7,8 +7,8 @@ import { type EndpointRecord, isKeptOut } from '../records/endpoint-record.ts'
 import type { Records } from '../records/records.ts'
 
 /**
- * Probers know nothing of drains, so an endpoint may collect failures while an operator works on it. Such a score is excused until
- * it has had the time to decay, or until the failures are seen to go on after the drain.
+ * Excuses the failure scores that endpoints collect during a drain. Probers know nothing of drains, and go on while an operator works. Such
+ * a score is excused until it has had the time to decay, or until the failures are seen to go on after the drain.
  */
 export class DrainExcuses {
   /** The probes of the excused endpoints since their drains have ended. */
@@ -57,5 +57,5 @@ export class DrainExcuses {
 const TRAVEL_MS = 2 * SILENCE_MS
 /** A stray failure delays the decay by a dozen probes. */
 const SLACK = 1.3
-/** An hourly check must not excuse a quick one for days. */
+/** The longest excuse. An hourly check must not excuse a quick one for days. */
 const EXCUSE_MAX_MS = 3_600_000

@@ -14,19 +14,19 @@ import { isSpared } from './spared-pools.ts'
 export interface UnreliablePool extends Readonly<Pick<Episode, 'reaction' | 'percent'>> {
   readonly members: Members
   readonly shed: Shed
-  /** Some of its clients have no other pool. */
+  /** Whether some of its clients have no other pool. */
   readonly isNeeded: boolean
   /** A pool that would get its clients, and is not clean. */
   readonly waitsFor: Members | undefined
   readonly isForcedUp: boolean
-  /** Its clients could not return by themselves, so only a person moves them. */
+  /** Whether it keeps its clients because they could not return by themselves. Only a person moves them. */
   readonly isSpared: boolean
-  /** No client gets it, although it is not avoided. */
+  /** Whether no client gets it, although it is not avoided. */
   readonly isIdle: boolean
-  /** Regular probes have not confirmed it yet. */
+  /** Whether regular probes have not confirmed it yet. */
   readonly isEarly: boolean
   readonly isSharing: boolean
-  /** Its probes still fail. The score outlasts that by minutes. */
+  /** Whether its probes still fail. The score outlasts that by minutes. */
   readonly isFailing: boolean
 }
 
@@ -58,6 +58,7 @@ export function followEpisode(members: Members, judged: Members, look: Look): vo
   else if (episode.reaction === 'noted' && grades.hasBecomeUnreliable(judged, byAvoiding)) episode.reaction = 'waiting'
 }
 
+/** How sure the scores are that a pool is unreliable. */
 export function suspicionOf(episode: Episode | undefined): Suspicion {
   if (!isOpen(episode) || episode!.reaction === 'noted') return Suspicion.none
   return episode!.isEarly ? Suspicion.early : Suspicion.confirmed
@@ -96,7 +97,10 @@ export function reportEpisode(
   }
 }
 
-/** A pool that is left with one bad machine may only wait for the restart or the deploy of its neighbour. */
+/**
+ * Whether regular probes have confirmed an episode. A pool that is left with one bad machine may only wait for the restart or the deploy of
+ * its neighbour.
+ */
 function isConfirmed({ memory }: Episode, members: Members, judged: Members, look: Look): boolean {
   const { grades, confirmed, now } = look
   if (!grades.hasBecomeUnreliable(judged, confirmed)) return false

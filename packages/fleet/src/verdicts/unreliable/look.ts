@@ -15,7 +15,7 @@ import { PoolGrades } from './pool-grades.ts'
  */
 export type GradeOf = (endpoint: Endpoint, checks?: 'avoiding' | 'failing over') => Grade
 
-/** What is known at one count of the scores. */
+/** The scores, samples and records from which one evaluation of unreliable pools decides. */
 export interface Look {
   readonly index: EndpointIndex
   readonly records: Records
@@ -40,7 +40,10 @@ interface Evidence extends Pick<Look, 'index' | 'records' | 'now'> {
   readonly samples: RecentSamples
 }
 
-/** Also brings the `excuses` and `samples` up to date. Scores are read only when somebody asks for a grade. */
+/**
+ * Makes the context of one evaluation, and brings the `excuses` and `samples` up to date. Scores are read only when somebody asks for a
+ * grade.
+ */
 export function openLook({ index, records, reports, global, excuses, samples, now }: Evidence): Look {
   const votes = new ScoreVotes(index, reports, global, 'early')
   excuses.step(index, records, votes, now)

@@ -33,7 +33,7 @@ export class MoveExchange {
     })
   }
 
-  /** Call it after each update of the verdicts. */
+  /** Publishes this server's moves, and takes those of others. Call it after each update of the verdicts. */
   step({ endpoints }: EndpointIndex): void {
     for (const key of this.#heard.keys()) if (this.#part.of(key) === undefined) this.#heard.delete(key)
     // Another server may have got a revision or the list of a source sooner.
@@ -56,5 +56,7 @@ export class MoveExchange {
 }
 
 const MOVES = goodFields(MOVE)
-/** Each server decides alone about further places. Those that have their clients back are left out first. */
+/**
+ * The most moves that are exchanged. Each server decides alone about further places. Those that have their clients back are left out first.
+ */
 const MOVES_MAX = 5000

@@ -27,5 +27,5 @@ export class NewTargets {
   }
 }
 
-/** A pool that is repaired by new machines returns within five minutes too. */
+/** The longest wait for a new target. A pool that is repaired by new machines returns within five minutes too. */
 const WAIT_MAX_MS = 270_000

@@ -11,7 +11,7 @@ import { mayShare } from './overloads.ts'
 import { isMost, keyOf, type Members } from './pool-grades.ts'
 import { isSpared } from './spared-pools.ts'
 
-/** Compares the suspect machines and pools of one look with their substitutes, and writes the moves into their records. */
+/** Compares the suspect machines and pools of one evaluation with their substitutes, and writes the moves into their records. */
 export class Outliers {
   /** The endpoints that need quick samples from all vantages. */
   readonly sampled: Set<Members> = new Set()
@@ -25,7 +25,10 @@ export class Outliers {
     this.#before = before === undefined ? undefined : before.#comparisons
   }
 
-  /** A machine's substitute is the rest of its pool. Returns the endpoints by which the pool is judged. */
+  /**
+   * Compares the suspect machines of a pool. A machine's substitute is the rest of its pool. Returns the endpoints by which the pool is
+   * judged.
+   */
   compareMachines(members: Members): Members {
     const { index, records, grades, early, avoids, now } = this.#look
     const serving = grades.serving(members)
@@ -67,7 +70,7 @@ export class Outliers {
     }
   }
 
-  /** A pool's substitutes are those to which steering sends its clients. Returns them. */
+  /** Compares a pool with its substitutes, to which steering sends its clients. Returns them. */
   comparePool(members: Members, judged: Members, isSharing: boolean): readonly Members[] {
     const { index, records, grades, moves, early, avoids, read } = this.#look
     const suspicionAt = ([first]: Members): Suspicion => suspicionOf(episodeOf(records.of(first!)))

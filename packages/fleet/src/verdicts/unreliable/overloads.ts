@@ -15,24 +15,28 @@ export interface Overload {
   readonly taker: string
   readonly left: string
   readonly family: Family
-  /** Two bursts in a row look like overload. So pools first share for some minutes, and longer only if the failures then return. */
+  /**
+   * Whether they share for long. Two bursts in a row look like overload, so pools first share for some minutes, and longer only if the
+   * failures then return.
+   */
   readonly isLasting: boolean
-  /** Empty if they have shared until `since`. */
+  /** The pools that share; empty if they have shared until `since`. */
   readonly pools: readonly string[]
   /** When the pools last changed, in milliseconds of LivedClock. In the state file, its age. */
   readonly since: number
 }
 
+/** Says in a sentence which pool has failed under whose clients. */
 export function describeOverload({ taker, left }: Overload): string {
   return `${taker} ${taker === left ? 'had errors under its full load' : `failed when it got the clients of ${left}`}`
 }
 
-/** By the name of the service. */
+/** The overloads in the state file, by the name of the service. */
 export type SavedOverloads = Readonly<Record<string, Overload>>
 
 /**
- * Overload that takes pools down in turn leaves no time for a comparison. So a pool that falls under the clients of another shares them
- * with it (C11). See docs/decisions/overload-is-shared.md.
+ * Finds the pools that fail from overload. Overload that takes pools down in turn leaves no time for a comparison. So a pool that falls
+ * under the clients of another shares them with it (C11). See docs/decisions/overload-is-shared.md.
  */
 export class Overloads {
   readonly #overloads = new Map<string, Overload>()
@@ -45,7 +49,7 @@ export class Overloads {
     return this.#overloads.size
   }
 
-  /** Those in which pools share now. */
+  /** The overloads in which pools share now. */
   get all(): readonly Overload[] {
     return this.#overloads
       .values()
@@ -80,7 +84,7 @@ export class Overloads {
       if (records.moveOf(key)!.to !== Shed.none) records.setMove(key, recall(records.moveOf(key)!, now))
   }
 
-  /** `pools` has those of `keys` that exist. */
+  /** Continues and ends the sharing. `pools` has those of `keys` that exist. */
   step(pools: ReadonlyMap<string, Members>, look: Look): void {
     const find = (name: string): readonly Members[] =>
       FAMILIES.map((family) => pools.get(`${name} ${family}`)).filter((one) => one !== undefined)
@@ -114,7 +118,10 @@ export function sheddingOf(members: Members, takers: readonly Members[], { recor
   return { taker: name, left: name, family: familyOf(members[0]!), isLasting, pools, since: move.at }
 }
 
-/** A capacity knows the load, so it wins. Manual failback holds a pool that has failed, so it cannot share. */
+/**
+ * Whether a pool may share its clients with another. A capacity knows the load, so it wins. Manual failback holds a pool that has failed,
+ * so it cannot share.
+ */
 export function mayShare(pool: Members, { index, avoids }: Look): boolean {
   const { service, manualFailback } = index.configuration.endpoints[pool[0]!.index]!
   return pool.some(avoids) && !manualFailback && index.configuration.services[service]!.capacity !== true
@@ -124,7 +131,10 @@ function nameOf([first]: Members): string {
   return poolOfId(first!.id)
 }
 
-/** Then each pool gets its own clients again. If they are still too many, requests fail for some minutes. */
+/**
+ * For how long a lasting overload is shared. Then each pool gets its own clients again. If they are still too many, requests fail for some
+ * minutes.
+ */
 const LASTING_MS = 30 * 60_000
 const TRIAL_MS = 5 * 60_000
 /** Overload that lasts returns within this time after the sharing has ended. */

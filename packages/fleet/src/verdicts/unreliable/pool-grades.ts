@@ -21,7 +21,7 @@ import type { Grade, ScoreVotes } from '../../votes/samples/score-votes.ts'
 /** The endpoints of one pool and family. There is at least one. */
 export type Members = readonly Endpoint[]
 
-/** `service/site family`. */
+/** The key of an endpoint's pool and family: `service/site family`. */
 export function keyOf(endpoint: Endpoint): string {
   return `${poolOfId(endpoint.id)} ${familyOf(endpoint)}`
 }
@@ -70,7 +70,7 @@ export class PoolGrades {
     return !spared.some((one) => this.#cellOf(one).isForced) && canSpare(question, position, spared)
   }
 
-  /** `answered` are the endpoints that the pool hands out. */
+  /** Whether most of the endpoints that a pool hands out are unreliable. */
   hasBecomeUnreliable(answered: Members, gradeOf: (endpoint: Endpoint) => Grade): boolean {
     return isMost(answered, (one) => gradeOf(one) === 'unreliable')
   }
@@ -93,12 +93,12 @@ export class PoolGrades {
     return members.some((one) => isOnHold(this.#cellOf(one)))
   }
 
-  /** A bad machine that is forced up keeps the clients. Avoiding its neighbours would give it all of them. */
+  /** Whether an override forces an unreliable endpoint up. If so, ejecting others would overload it. */
   isPinned(serving: Members): boolean {
     return !this.isClean(serving.filter((one) => this.#cellOf(one).isForced && isHealthy(this.#cellOf(one))))
   }
 
-  /** It is no recovery if some of the bad machines go down. */
+  /** Whether no machine of a pool is bad any more. It is no recovery if some of the bad machines go down. */
   hasRecovered(members: Members, answered: Members, gradeOf: (endpoint: Endpoint) => Grade): boolean {
     const isBad = (one: Endpoint): boolean => ['open', 'unreliable'].includes(gradeOf(one))
     if (!answered.some(isBad)) return answered.length > 0
@@ -126,7 +126,10 @@ export class PoolGrades {
       .map((pools) => pools.filter((one) => !isOwn(one) && one.length > 0 && this.takesClients(one)))
   }
 
-  /** Half is enough, or one bad machine in a pair would keep the clients of all other pools from moving. */
+  /**
+   * Whether at least half of the serving weight is clean. With more, one bad machine in a pair would keep the clients of all other pools
+   * from moving.
+   */
   isClean(serving: Members): boolean {
     return !isMost(serving, ({ index }) => this.#votes.gradeOf(index) !== 'clean')
   }
@@ -169,6 +172,7 @@ export class PoolGrades {
   }
 }
 
+/** Whether the endpoints for which a test holds have more than half of the weight. */
 export function isMost(endpoints: Members, holds: (endpoint: Endpoint) => boolean): boolean {
   return 2 * sumWeights(endpoints.filter(holds)) > sumWeights(endpoints)
 }

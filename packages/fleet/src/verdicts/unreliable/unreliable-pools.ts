@@ -42,7 +42,7 @@ export class UnreliablePools {
   #confirmed: ReadonlySet<string> = new Set()
   /** The names of the pools with an ejected machine, and of those that take shed clients. */
   #neighbours: ReadonlySet<string> = new Set()
-  /** No record has an episode or a bad machine, so a look need not read them. */
+  /** Whether no record has an episode or a bad machine, so that none need be read. */
   #isQuiet = false
   #restsUntil = LONG_AGO
   #dueAt = LONG_AGO
@@ -223,9 +223,9 @@ function keyOfRecord({ pool, family }: EndpointRecord): string {
   return familyKey(pool, family)
 }
 
-/** Each score that was read delays the next look by this much. That keeps the main thread free when a large site is sick. */
+/** The delay of the next evaluation for each score that was read. It keeps the main thread free when a large site is sick. */
 const REST_MS = 0.2
-/** A look also passes over all endpoints. So many take as long as one score. */
+/** The number of endpoints that take as long to pass over as one score to read. */
 const ENDPOINTS_IN_A_READ = 20
 /** The comparison of a pool takes as long as so many scores. */
 const READS_IN_A_POOL = 20

@@ -96,9 +96,9 @@ function sumOf(counts: readonly Count[]): Count {
   return { probes: sum('probes'), failed: sum('failed') }
 }
 
-/** The limit lets a bad start be made up for, and a later fault show. */
+/** The limit of a vantage's credit. The limit lets a bad start be made up for, and a later fault show. */
 const CREDIT_MAX = 2 * PASSES_FOR_A_FAILURE
 /** Two failures, with room for the jitter of their intervals. */
 const STRAY_FAILURES = 2.5
-/** At 30 % errors, so many probes in a row pass in one of 25 cases. */
+/** The passed probes that contradict a steady share. At 30 % errors, so many in a row pass in one of 25 cases. */
 const CONTRADICTING = 9

@@ -6,7 +6,7 @@ import { listVerdicts, type ScoreReport } from './score-votes.ts'
 
 /** What one vantage has seen of an average endpoint of some. */
 export interface Samples {
-  /** Since the last update. */
+  /** The samples since the last update. */
   readonly count: number
   readonly failures: number
   /** The share that has failed in the last interval or two. */
@@ -18,9 +18,9 @@ export interface Reading {
   readonly byVantage: ReadonlyMap<string, Samples>
   /** The mean of all vantages. */
   readonly share: number
-  /** Most vantages have seen failures in the last half minute, or the last interval if that is longer. */
+  /** Whether most vantages have seen failures in the last half minute, or the last interval if that is longer. */
   readonly isFailing: boolean
-  /** There are no endpoints. Those that nobody probes have no vantages either, but count as working. */
+  /** Whether there are no endpoints. Those that nobody probes have no vantages either, but count as working. */
   readonly isEmpty: boolean
 }
 
@@ -48,7 +48,10 @@ export class RecentSamples {
     this.#series = new Map(reports.map((report) => [report.key, this.#follow(index, report)]))
   }
 
-  /** Endpoints count by their weights, and each by its worst check. One that `isClean` by its rule does not depend on that check. */
+  /**
+   * Sums up the samples of some endpoints. Endpoints count by their weights, and each by its worst check. One that `isClean` by its rule
+   * does not depend on that check.
+   */
   read(index: EndpointIndex, endpoints: readonly Endpoint[], isClean: (row: number) => boolean): Reading {
     const byVantage = new Map<string, Samples>()
     let failing = 0
@@ -111,7 +114,10 @@ export class RecentSamples {
   }
 }
 
-/** Undefined without counts, or if they have begun at an unknown time, because the beat had no room for them. */
+/**
+ * The samples that were added between two counts. Undefined without counts, or if they have begun at an unknown time, because the beat had
+ * no room for them.
+ */
 function countAdded(before: SampleCount | undefined, total: SampleCount | undefined): SampleCount | undefined {
   if (total === undefined) return undefined
   if (before !== undefined && before[0] <= total[0] && before[1] <= total[1])
@@ -119,7 +125,7 @@ function countAdded(before: SampleCount | undefined, total: SampleCount | undefi
   return total[0] <= VERDICT[0] ? total : undefined
 }
 
-/** For a target whose counts had no room in the beat. Its counted probe stands for one interval. */
+/** Estimates the samples of a target whose counts had no room in the beat. Its counted probe stands for one interval. */
 function estimate(intervals: number, hasFailed: boolean, isNewVerdict: boolean): SampleCount {
   return isNewVerdict ? VERDICT : [intervals, hasFailed ? Math.min(1, intervals) : 0]
 }
@@ -129,7 +135,7 @@ const VERDICT: SampleCount = [8, 3]
 /** In intervals: how far a share reaches back. */
 const WINDOW = 1.5
 const LATELY_MS = 30_000
-/** In a large pool, some endpoint always has a stray failure. */
+/** The share of the weight that must fail for a pool to be failing. In a large pool, some endpoint always has a stray failure. */
 const FAILING_WEIGHT = 0.3
 const PASSING: Series = {
   count: 0,

@@ -14,12 +14,12 @@ import type { EndpointIndex, IndexedEndpoint } from '../../table/endpoint-index.
 
 /** What one voting process reports. */
 export interface ScoreReport {
-  /** Undefined for this server. */
+  /** The key of the process; undefined for this server. */
   readonly key: string | undefined
   readonly vantage: string
   /** By position of the target. */
   readonly states: Uint8Array
-  /** Reading the details takes time, and they are seldom needed. */
+  /** Reads its details. That takes time, and they are seldom needed. */
   readonly details: () => DetailLookup
   /** The ids of the targets that it finds unreliable. */
   readonly unreliable: readonly string[]
@@ -154,7 +154,7 @@ function isAmong(ids: readonly string[] | undefined, id: string): boolean {
   return SETS.getOrInsertComputed(ids, () => new Set(ids)).has(id)
 }
 
-/** A list may have thousands of ids, and hundreds of pools ask. */
+/** A cache of sets for the lists of ids. A list may have thousands, and hundreds of pools ask. */
 const SETS = new WeakMap<readonly string[], ReadonlySet<string>>()
 
 /** A process abstains if it has no state for a target. */

@@ -22,6 +22,7 @@ export interface GeoipQuestion extends FindingSubject {
 /** The types that become endpoints. */
 const STEERED: readonly string[] = ['A', 'AAAA', 'CNAME', 'ALIAS', 'LUA']
 
+/** Whether a record has a type that becomes an endpoint. */
 export function isSteered({ type }: GeoipRecord): boolean {
   return STEERED.includes(type)
 }
@@ -44,8 +45,9 @@ export function recordsFor(question: GeoipQuestion, formats: readonly string[], 
 }
 
 /**
- * The first format that gives a name with records decides. Otherwise the answer is a CNAME to the last name. Where that leads to a
- * wildcard of the zone, its records stand for it: else each country would need a CNAME of its own.
+ * The records that the service of a name gives a client. The first format that gives a name with records decides. Otherwise the answer is a
+ * CNAME to the last name. Where that leads to a wildcard of the zone, its records stand for it: else each country would need a CNAME of its
+ * own.
  */
 function serviceRecords(
   question: GeoipQuestion,
@@ -102,7 +104,7 @@ export function planOfRecords(question: GeoipQuestion, records: readonly GeoipRe
   return joinRecords(question, plans)
 }
 
-/** Of a record without one. */
+/** The weight of a record that has none. */
 const WEIGHT = 100
 
 function planOfLua(question: GeoipQuestion, record: GeoipRecord, as: 'cname' | 'alias'): TypedPlan | undefined {

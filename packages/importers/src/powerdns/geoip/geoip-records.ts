@@ -4,12 +4,13 @@ import type { Draft, Origin } from '../../draft.ts'
 import type { SourceValue } from '../../source-value.ts'
 import type { CustomMapping } from './placeholders.ts'
 
+/** A record of PowerDNS's geoip backend. */
 export interface GeoipRecord extends Origin {
-  /** In capitals. */
+  /** The type, in capitals. */
   readonly type: string
-  /** It may have placeholders. */
+  /** The content, which may have placeholders. */
   readonly content: string
-  /** Seconds. */
+  /** The TTL in seconds. */
   readonly ttl: number
   readonly weight: number | undefined
   readonly position: Position
@@ -19,7 +20,7 @@ export interface GeoipRecord extends Origin {
 export interface GeoipName {
   readonly owner: Name
   readonly origin: Origin
-  /** Undefined if the name is only a service. Empty if it exists only because of the names below it. */
+  /** Its records; undefined if the name is only a service. Empty if it exists only because of the names below it. */
   readonly records?: readonly GeoipRecord[]
   readonly service?: SourceValue
 }
@@ -27,9 +28,9 @@ export interface GeoipName {
 /** An item of `domains`. */
 export interface GeoipDomain {
   readonly apex: Name
-  /** Seconds. */
+  /** The default TTL in seconds. */
   readonly ttl: number
-  /** By the key of the owner. */
+  /** Its names, by the key of the owner. */
   readonly names: ReadonlyMap<string, GeoipName>
   readonly mapping: CustomMapping
 }
@@ -66,7 +67,7 @@ export function readDomain(draft: Draft, view: SourceValue, root: SourceValue): 
 
 const CORRECT = 'correct it in the source'
 
-/** `a: 192.0.2.1`, or `a: { content: 192.0.2.1, weight: 50, ttl: 60 }`. PowerDNS reads only the first key. */
+/** Reads a record: `a: 192.0.2.1`, or `a: { content: 192.0.2.1, weight: 50, ttl: 60 }`. PowerDNS reads only the first key. */
 function readRecord(draft: Draft, item: SourceValue, usualTtl: number): GeoipRecord | undefined {
   const [[type, value] = [], ...ignored] = item.entries
   for (const [key, { position }] of ignored) {
@@ -81,7 +82,7 @@ function readRecord(draft: Draft, item: SourceValue, usualTtl: number): GeoipRec
   return { ...value.origin, type: type.toUpperCase(), content, ttl, weight, position: value.position }
 }
 
-/** Names are absolute, with or without the final dot. */
+/** Reads a name as an absolute one, with or without the final dot. */
 export function readAbsolute(text: string): Name | { readonly problem: string } {
   return text === '' ? { problem: 'it is empty' } : readName(text.endsWith('.') ? text : `${text}.`)
 }

@@ -16,6 +16,7 @@ const UNSTEERED = /%(?:af|ip[46]?|lat|lon|loc|na|hh|yy|dd|wds?|mos?)/
 /** The placeholders whose values cannot be listed. */
 const OPEN = /%(?:re|ci|as)/
 
+/** Replaces the placeholders of a format by the values of a client. */
 export function fill(format: string, client: GeoipClient, mapping: CustomMapping): string {
   return format.replace(PLACEHOLDER, (found, key: keyof GeoipClient | '%' | 'mp') => {
     if (key === '%') return found
@@ -35,6 +36,7 @@ export function findOpen(format: string): string | undefined {
   return OPEN.exec(format.replaceAll('%%', ''))?.[0]
 }
 
+/** Whether a format has a placeholder, supported or not. */
 export function hasPlaceholder(format: string): boolean {
   return format.replaceAll('%%', '').search(PLACEHOLDER) >= 0 || findUnsteered(format) !== undefined
 }
@@ -71,7 +73,7 @@ const SHAPES: Readonly<Record<string, string>> = {
   as: '(?:as)?\\d{1,10}|unknown',
 }
 
-/** There are seven kinds, and a format needs none twice. */
+/** The most placeholders in one format. There are seven kinds, and a format needs none twice. */
 const PLACEHOLDERS_MAX = 7
 
 /**

@@ -43,7 +43,7 @@ export function readGeoipFile(draft: Draft, path: string, { siteOf, read }: Read
   }
 }
 
-/** For PowerDNS each scalar is the text that the file has. */
+/** Reads a YAML file. For PowerDNS each scalar is the text that the file has. */
 function readYaml(draft: Draft, path: string): SourceValue | undefined {
   return readSource(draft, path, { numeral: (written) => written })
 }
@@ -158,7 +158,7 @@ function addFixedRecords(
   }
 }
 
-/** A text without quotes is one string, and strings may have any length. */
+/** The rdata of a record in presentation format. A text without quotes is one string, and strings may have any length. */
 function rdataOf({ type, content }: GeoipRecord): string {
   if (type !== 'TXT' && type !== 'SPF') return content
   const quoted = content.startsWith('"') ? content : `"${content}"`

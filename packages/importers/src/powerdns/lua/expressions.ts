@@ -6,9 +6,9 @@ import { isTrue, LuaFault, type LuaFunction, LuaTable, type LuaValue, numberOf, 
 /** A compiled expression. */
 export interface LuaExpression {
   (scope: LuaScope): LuaValue
-  /** For a variable and its fields: `os.time`. */
+  /** The path of a variable or its field, such as `os.time`. */
   readonly path?: string | undefined
-  /** For what may stand before `=`. */
+  /** Assigns a value. Only what may stand before `=` has it. */
   readonly assign?: (scope: LuaScope, value: LuaValue) => void
 }
 
@@ -91,7 +91,7 @@ export class ExpressionReader {
     }
   }
 
-  /** A single text or table as the argument needs no parentheses. */
+  /** Reads the arguments of a call. A single text or table as the argument needs no parentheses. */
   #arguments(): LuaExpression[] | undefined {
     const tokens = this.#tokens
     if (tokens.is('{') || tokens.next.kind === 'text') return [this.#operand()]
@@ -131,7 +131,7 @@ export function evaluateAll(expressions: readonly LuaExpression[], scope: LuaSco
   return expressions.map((expression) => expression(scope))
 }
 
-/** In Lua an unknown variable is nil. Here it is refused: it may be one that PowerDNS sets. */
+/** The expression that reads a variable. In Lua an unknown variable is nil. Here it is refused: it may be one that PowerDNS sets. */
 export function variable(name: string): LuaExpression {
   const read = (scope: LuaScope): LuaValue => {
     const holder = scope.holderOf(name)

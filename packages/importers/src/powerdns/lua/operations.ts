@@ -40,6 +40,7 @@ function concatenate(a: LuaValue, b: LuaValue, host: LuaHost): LuaValue {
   return text
 }
 
+/** The value of a table at a key. */
 export function lookUp(table: LuaValue, key: LuaValue, host: LuaHost): LuaValue {
   if (isForeign(key)) throw new LuaFault('expected a string')
   const { entries } = tableOf(table)
@@ -47,10 +48,12 @@ export function lookUp(table: LuaValue, key: LuaValue, host: LuaHost): LuaValue 
   return entries.get(key)
 }
 
+/** Lua's `#` operator: the length of a string or a list. */
 export function lengthOf(value: LuaValue, host: LuaHost): number {
   return typeof value === 'string' ? value.length : listOf(value, host).length
 }
 
+/** The list part of a table. Throws a LuaFault for any other value. */
 export function listOf(value: LuaValue, host: LuaHost): LuaValue[] {
   const { list } = tableOf(value)
   host.spend(list.length >> 4)
@@ -76,6 +79,7 @@ export function callByName(name: string, values: readonly LuaValue[], host: LuaH
   }
 }
 
+/** Calls a method of a string, or of one of the host's own values. */
 export function callMethod(own: LuaValue, name: string, values: readonly LuaValue[], host: LuaHost): LuaValue {
   if (own instanceof LuaTable) throw new LuaFault('methods of tables are not supported')
   if (isForeign(own)) return host.operate(own, name, values)

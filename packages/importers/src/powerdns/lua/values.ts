@@ -1,11 +1,13 @@
 /** A value in the code of a record. Objects that are neither tables nor functions come from PowerDNS. */
 export type LuaValue = string | number | boolean | undefined | object
 
+/** A function of Lua code. */
 export type LuaFunction = (values: readonly LuaValue[]) => LuaValue
 
 /** Code that is not supported, or has no equivalent in windrose. */
 export class LuaFault extends Error {}
 
+/** A table of Lua, which is both a list and a map. */
 export class LuaTable {
   readonly entries: Map<LuaValue, LuaValue> = new Map()
 
@@ -31,11 +33,13 @@ export class LuaTable {
   }
 }
 
+/** A string or a number as a string. Throws a LuaFault for any other value. */
 export function textOf(value: LuaValue): string {
   if (typeof value === 'string' || typeof value === 'number') return String(value)
   throw new LuaFault('expected a string')
 }
 
+/** A number, or a string that is one, as a number. Throws a LuaFault for any other value. */
 export function numberOf(value: LuaValue): number {
   const number =
     typeof value === 'number' || (typeof value === 'string' && value.trim() !== '') ? Number(value) : Number.NaN
@@ -43,6 +47,7 @@ export function numberOf(value: LuaValue): number {
   return number
 }
 
+/** The value as a table. Throws a LuaFault if it is none. */
 export function tableOf(value: LuaValue): LuaTable {
   if (value instanceof LuaTable) return value
   throw new LuaFault('expected a table')
@@ -54,6 +59,7 @@ export function itemsOf(value: LuaValue): readonly LuaValue[] {
   return value instanceof LuaTable ? value.list : [value]
 }
 
+/** Whether Lua counts a value as true: all but `nil` and `false`. */
 export function isTrue(value: LuaValue): boolean {
   return value !== undefined && value !== false
 }

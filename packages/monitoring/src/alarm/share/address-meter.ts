@@ -3,6 +3,7 @@ import { checkTimeMs, evaluateRule, TargetState, unmarked } from '@windrose/heal
 import type { CountedResults, TargetCount } from './counted-results.ts'
 import { median, RunningRank } from './running-rank.ts'
 
+/** How the requests to one address have failed in a step. */
 export interface AddressFailure {
   /** The share of its requests that have failed in this step. */
   readonly failed: number
@@ -24,7 +25,7 @@ export class AddressMeter {
   readonly #vantages = new Map<string, RunningRank<string>>()
   readonly #checks = new RunningRank<string>()
 
-  /** Undefined if there are too few results. `viewer` is the vantage of the view. */
+  /** Measures one step. Undefined if there are too few results. `viewer` is the vantage of the view. */
   step(
     row: number,
     viewer: string | undefined,

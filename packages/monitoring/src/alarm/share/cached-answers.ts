@@ -20,7 +20,7 @@ export class CachedAnswers {
     this.#present = present
   }
 
-  /** Call it when the server may give another answer. */
+  /** Records the present answer. Call it when the server may give another answer. */
   replace(answer: Answer, now: number): void {
     const { parts, ttlMs } = this.#present
     if (isSame(answer, this.#present)) return
@@ -68,5 +68,5 @@ function isSame(a: Answer, b: Answer): boolean {
   return true
 }
 
-/** The caches with rarer answers are taken to have the present one. */
+/** The most replaced answers that are followed. The caches with rarer answers are taken to have the present one. */
 const REPLACED_MAX = 32

@@ -12,6 +12,7 @@ export interface Client extends ClientGroup {
   readonly classes: readonly ClientClass[]
 }
 
+/** What a client gets, as the shares of its endpoints. */
 export interface Answer {
   /** How often each endpoint is tried first, by its id. Resolvers shuffle, so the order within an answer means nothing. */
   readonly parts: ReadonlyMap<string, number>

@@ -11,13 +11,13 @@ export interface Addresses {
   readonly kept: ReadonlySet<string>
 }
 
-/** Times are those of `Shares`. */
+/** The time of one step, on the clock of `FailedShares`. */
 export interface Moment {
   readonly now: number
   readonly elapsedMs: number
 }
 
-/** An address that leaves the answers again within this time is in a crash loop. */
+/** The time within which an address that leaves the answers again is in a crash loop. */
 export const RELAPSE_MS: number = 10 * MINUTE_MS
 
 /** The failed share of one client, and the timer of its page. */
@@ -64,7 +64,10 @@ export class ClientMeter {
     return known >= 0.5 ? lost : undefined
   }
 
-  /** Steering has done its part, and nobody can empty the caches. With a long TTL, each failover would otherwise page. */
+  /**
+   * Whether the failures at an address are only the cost of a failover. Steering has done its part, and nobody can empty the caches. With a
+   * long TTL, each failover would otherwise page.
+   */
   #isFailover(id: string, now: number, { restartMs }: Excuses): boolean {
     if (this.caches.isAnswered(id)) return false
     const last = this.#falls.get(id)

@@ -6,7 +6,7 @@ import { ProbeResults, type Report } from '../probe-results.ts'
 export interface TargetCount {
   /** From 0 (passed) to 1 (failed), for each vantage that counts. */
   readonly failed: ReadonlyMap<string, number>
-  /** Probes fail, and none has ever passed. */
+  /** Whether probes fail, and none has ever passed. */
   readonly isUnreached: boolean
 }
 

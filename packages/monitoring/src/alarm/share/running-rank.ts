@@ -27,7 +27,7 @@ export class RunningRank<Observer> {
   }
 }
 
-/** Of two vantages, either may be the bad one, so the lower sum counts. */
+/** The median of some sums. Of two vantages, either may be the bad one, so the lower sum counts. */
 export function median(sums: ReadonlyMap<unknown, number>): number {
   return [...sums.values()].sort((a, b) => a - b)[(sums.size - 1) >> 1]!
 }

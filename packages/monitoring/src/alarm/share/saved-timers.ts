@@ -3,7 +3,7 @@ import * as z from 'zod'
 import type { ServiceMeter } from './service-meter.ts'
 import { MINUTE_MS, recallShareTimer, type ShareTimer } from './share-timer.ts'
 
-/** By service, and by the key of a client. */
+/** The timers of the previous process, by service and by the key of a client. */
 export type RecalledTimers = ReadonlyMap<string, ReadonlyMap<string, ShareTimer>>
 
 type SavedTimers = readonly (readonly [service: string, timers: readonly (readonly [client: string, ShareTimer])[]])[]
@@ -34,7 +34,7 @@ export function listTimers(meters: ReadonlyMap<string, ServiceMeter>): SavedTime
   })
 }
 
-/** `timeMs` is in epoch milliseconds. */
+/** Reads the saved timers, unless they are outdated. `timeMs` is in epoch milliseconds. */
 export function recallTimers(saved: unknown, timeMs: number): RecalledTimers {
   if (!isSaved(saved) || Math.abs(timeMs - saved.at) > OUTDATED_MS) return new Map()
   return new Map(

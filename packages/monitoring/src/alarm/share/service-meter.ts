@@ -14,12 +14,13 @@ export type CountAnswers = (
   clients: readonly Pick<Client, 'classes' | 'family'>[],
 ) => readonly number[]
 
+/** What one step needs to measure a service. */
 export interface ServiceStep extends AddressStep {
   /** The table of the previous step, unless the configuration has changed since. */
   readonly previous: EndpointIndex | undefined
   readonly readings: ReadonlyMap<string, ServiceReading>
   readonly clients: Pick<FailingClients, 'hasServed' | 'wasServed' | 'isFiring'>
-  /** Some override forces endpoints down. Answers may then be empty although every probe passes. */
+  /** Whether some override forces endpoints down. Answers may then be empty although every probe passes. */
   readonly hasForcedDown: boolean
   readonly announced: ReadonlySet<string>
   readonly countAnswers: CountAnswers
@@ -36,7 +37,7 @@ export function hasNewAnswers(service: Service, present: EndpointIndex, previous
 /** The failed share of one service. Deciding takes time, so it follows its clients only after a failure or a new answer. */
 export class ServiceMeter {
   clients: readonly ClientMeter[] = []
-  /** Its share holds until it has a failure, a new answer or a new reading. */
+  /** Whether its share holds until it has a failure, a new answer or a new reading. */
   isSettled = true
   /** The number of endpoints that the last step has measured or decided on. */
   work = 0
@@ -62,7 +63,10 @@ export class ServiceMeter {
     return !this.isSettled || this.#addresses.size > 0 || now < this.#cachedAt + RELAPSE_MS
   }
 
-  /** Undefined without data. `hadData`: the previous step had some, so the answers did not come from a server that knew nothing. */
+  /**
+   * Measures the failed share of one step. Undefined without data. `hadData`: the previous step had some, so the answers did not come from
+   * a server that knew nothing.
+   */
   step(service: Service, step: ServiceStep, hadData: boolean): ServiceShare | undefined {
     const addresses = new ServiceAddresses(service, this.#addresses, step)
     const own = addresses.ownShares()

@@ -10,17 +10,19 @@ export interface ShareStep {
   readonly changed: ReadonlySet<string>
 }
 
+/** The failed share of one service in one step. */
 export interface ServiceShare {
   /** Of the requests of all clients, from 0 to 1. Empty answers fail too. */
   readonly share: number
   /** Of the same requests: those that the service of `on_all_down` serves. They do not fail. */
   readonly lastResort: number
-  /** An override announces the outage of this service. */
+  /** Whether an override announces the outage of this service. */
   readonly isAnnounced: boolean
   /** By name. A site without results is missing. */
   readonly sites: ReadonlyMap<string, SiteShare>
 }
 
+/** The failed shares of one site of a service. */
 export interface SiteShare {
   /** The share that would fail without steering, if clients used all addresses of the service at this site. */
   readonly own: number

@@ -20,6 +20,7 @@ interface Window {
   readonly highMs: number
 }
 
+/** A minute in milliseconds. */
 export const MINUTE_MS = 60_000
 
 /** A high share pages soon, and a lower one if it lasts. */
@@ -28,7 +29,7 @@ const RULES = [
   { windowMs: 5 * MINUTE_MS, limit: 0.08, lastsMs: 7 * MINUTE_MS },
 ] as const
 
-/** `share` and `proof` are those of the last `elapsedMs`. Undefined if there is nothing to remember. */
+/** Advances the timer of a page. `share` and `proof` are those of the last `elapsedMs`. Undefined if there is nothing to remember. */
 export function stepShareTimer(
   before: ShareTimer | undefined,
   { share, proof, chanceMs }: Pick<ShareTimer, 'proof' | 'chanceMs'> & { readonly share: number },
@@ -60,7 +61,10 @@ export function stepShareTimer(
   }
 }
 
-/** At 12 %, twenty probes in a row often pass. The fewer probes there are, the longer a repair takes to prove. */
+/**
+ * For how long the share must be low before a page ends. At 12 %, twenty probes in a row often pass. The fewer probes there are, the longer
+ * a repair takes to prove.
+ */
 function endsMs({ chanceMs }: ShareTimer): number {
   return Math.max(3 * MINUTE_MS, Math.min(5 * chanceMs, 30 * MINUTE_MS))
 }
@@ -76,7 +80,10 @@ export function isFailing({ calmMs }: ShareTimer): boolean {
   return calmMs < MINUTE_MS
 }
 
-/** The fault may have ended while no process ran. So the timer keeps its page open, and sends none before new failures. */
+/**
+ * The timer that a new process takes over. The fault may have ended while no process ran. So the timer keeps its page open, and sends none
+ * before new failures.
+ */
 export function recallShareTimer(saved: ShareTimer): ShareTimer {
   const windows = saved.windows.map((one, i) => (i === 0 ? { ...one, share: 0 } : one))
   return { ...saved, windows, calmMs: Math.max(saved.calmMs, MINUTE_MS) }

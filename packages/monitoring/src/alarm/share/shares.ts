@@ -57,7 +57,10 @@ export class Shares {
       .toArray()
   }
 
-  /** Call it at every beat, with the services that have a new reading or have gone. After much work, it rests for some seconds. */
+  /**
+   * Measures one step. Call it at every beat, with the services that have a new reading or have gone. After much work, it rests for some
+   * seconds.
+   */
   async beat(elapsedMs: number, read: Iterable<string>, announced: ReadonlySet<string>): Promise<void> {
     this.#now += Math.round(elapsedMs)
     for (const name of [...read, ...announced, ...this.#announced]) this.#due.add(name)

@@ -14,9 +14,10 @@ export interface Coverage {
   readonly gaps: number
 }
 
+/** The coverage of a day without data. */
 export const NO_COVERAGE: Coverage = { services: 0, missingMs: 0, gaps: 0 }
 
-/** Of the first `until` milliseconds of a day. `measuring` is the number of services with data, if the day still goes on. */
+/** The coverage of the first `until` milliseconds of a day. `measuring` is the number of services with data, if the day still goes on. */
 export function findCoverage(rows: readonly BlockRow[], until: number, measuring: number): Coverage {
   let coveredMs = 0
   let gaps = 0
@@ -40,7 +41,7 @@ export function leadMsOf(other: Coverage, own: Coverage, until: number): number 
   return (other.services - own.services) * until - (other.missingMs - own.missingMs)
 }
 
-/** The form in the stores and in the state file. A later release may add to the end of each entry. */
+/** Converts coverages to their form in the stores and in the state file. A later release may add to the end of each entry. */
 export function printCoverages(days: Iterable<readonly [number, Coverage]>): readonly (readonly number[])[] {
   return [...days]
     .sort(([a], [b]) => b - a)

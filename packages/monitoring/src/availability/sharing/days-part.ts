@@ -10,6 +10,7 @@ export interface DaysPart {
   readonly responses: readonly DayResponse[]
 }
 
+/** A request for some days of another server's history. */
 export interface DayRequest {
   readonly id: string
   /** The key of the server that shall respond. */
@@ -17,6 +18,7 @@ export interface DayRequest {
   readonly days: readonly number[]
 }
 
+/** The days that a server sends for a request. */
 export interface DayResponse {
   /** That of the request. */
   readonly id: string
@@ -24,9 +26,11 @@ export interface DayResponse {
   readonly files: readonly string[]
 }
 
+/** The most days in one request. */
 export const REQUESTED_DAYS_MAX = 64
-/** Of one file in base64. */
+/** The size limit of one file in base64. */
 export const FILE_LENGTH_MAX: number = 8 * 1024 * 1024
+/** The most responses that a server publishes at a time. */
 export const RESPONSES_MAX = 16
 const ID_LENGTH_MAX = 1000
 

@@ -41,7 +41,10 @@ function harmOf(some: readonly Candidate[]): number {
   return some.reduce((sum, { block: { tally } }) => sum + tally.lostMs + tally.lastResortMs, 0)
 }
 
-/** A piece can be a whole day, so filling a short gap must not erase an outage that only this server has seen. It takes only the time. */
+/**
+ * A block that adds only measured time. A piece can be a whole day, so filling a short gap must not erase an outage that only this server
+ * has seen.
+ */
 function padding(piece: readonly Candidate[], row: BlockRow, measuredMs: number): Candidate {
   const from = piece[0]!.block.from
   const to = maxOf(piece.map(({ block }) => block.to))

@@ -39,7 +39,7 @@ export class WantedDays {
   all: readonly Want[] = []
   readonly #attempts = new Map<string, Attempts>()
 
-  /** `others` has the coverages of the servers that are heard, by their keys. */
+  /** Finds the days that others have measured better. `others` has the coverages of the servers that are heard, by their keys. */
   update(
     index: Pick<DayIndex, 'coverages' | 'until' | 'elapsedOf'>,
     others: ReadonlyMap<string, ReadonlyMap<number, Coverage>>,

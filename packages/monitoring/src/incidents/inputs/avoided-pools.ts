@@ -264,6 +264,7 @@ function isPartial(cells: readonly EndpointHealth[]): boolean {
   return cells.some((cell) => read(cell) === Verdict.up)
 }
 
+/** Whether an endpoint is down, or shown as flapping. */
 export function isIll(cell: EndpointHealth): boolean {
   return cell.state === 'down' || isShownFlapping(cell)
 }

@@ -20,7 +20,7 @@ export function cachedUntil(known: CacheTimes | undefined, service: Service, sit
   return ttlMs === 0 ? earlierUntil : Math.max(earlierUntil, at + ttlMs)
 }
 
-/** Call it whenever the answers of a service change. A TTL ends when the checks could change a verdict: see `limitLifetime`. */
+/** The cache times after a change of a service's answers. A TTL ends when the checks could change a verdict: see `limitLifetime`. */
 export function followCacheTimes(
   known: CacheTimes | undefined,
   service: Service,

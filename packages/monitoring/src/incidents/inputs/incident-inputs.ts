@@ -170,7 +170,10 @@ function tablesOf({
   }
 }
 
-/** Dead machines leave their source, so an empty pool is no sign of recovery. But it may also be empty on purpose. */
+/**
+ * For how long an empty pool keeps its incident open. Dead machines leave their source, so an empty pool is no sign of recovery. But it may
+ * also be empty on purpose.
+ */
 const EMPTY_MS = 3_600_000
 
 function stateOfEndpoints(

@@ -18,7 +18,7 @@ export interface KeptRecord extends Pick<IncidentRecord, 'server' | 'savedAt' | 
   readonly upAt: number | undefined
   /** Until when the incident surely lasted. A server that was away sees the end too late. */
   readonly sureUntil: number
-  /** Its server has watched from before the first failure, without a break. */
+  /** Whether its server has watched from before the first failure, without a break. */
   readonly isWhole: boolean
   /** As in the incident; 0 if the record does not say. */
   readonly watchingSince: number
@@ -26,7 +26,9 @@ export interface KeptRecord extends Pick<IncidentRecord, 'server' | 'savedAt' | 
   readonly json: string
 }
 
+/** The characters in the version of a record. */
 export const VERSION_LENGTH = 8
+/** The most records in the archive. */
 export const RECORDS_MAX = 20_000
 const OCTETS_MAX = 32 * 1024 * 1024
 /** An archive that is so full at the start may have had to make room before. */
@@ -155,6 +157,7 @@ export class Archive {
   }
 }
 
+/** A record in the form that the archive keeps in memory. */
 export function keep(record: IncidentRecord): KeptRecord {
   const { server, savedAt, isClockWrong, incident } = record
   const { id, site, downAt, upAt, watchingSince = 0 } = incident
@@ -188,6 +191,7 @@ function keyOf(server: string, id: string): string {
   return hash('sha256', `${server} ${id}`, 'hex').slice(0, 24)
 }
 
+/** The record that the archive has kept as text. */
 export function recordOf({ json }: KeptRecord): IncidentRecord {
   const record = JSON.parse(json) as IncidentRecord
   return { ...record, incident: upgradeIncident(record.incident) }

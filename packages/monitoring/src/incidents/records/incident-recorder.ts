@@ -267,10 +267,12 @@ function resume(incident: Incident, savedAt: number, lastedUntil: number, at: nu
   }
 }
 
-/** With thousands of services a record is long, and each copy goes to all servers. */
+/**
+ * The shortest time between two saves of a changed record. With thousands of services a record is long, and each copy goes to all servers.
+ */
 const CHANGES_MS = 10_000
 const COUNTS_MS = 60_000
-/** The archive forgets the records first that were saved longest ago. */
+/** The time after which an open record is saved again. The archive forgets the records first that were saved longest ago. */
 const REFRESH_MS = 3_600_000
 /** A restart that takes less leaves no gap worth mentioning. */
 const RESTART_MS = 15_000

@@ -14,7 +14,7 @@ export interface IncidentRecord {
   readonly fleet: readonly string[]
   /** The places that saw the failure, if they were half of all places or fewer. */
   readonly seenFrom: readonly string[]
-  /** Its server heard fewer than half of the vantages when the incident began. */
+  /** Whether its server heard fewer than half of the vantages when the incident began. */
   readonly wasIsolated?: boolean
   /** Of such a record, once contact is back: the servers at other vantages that have watched all the time. */
   readonly watchers?: readonly string[]
@@ -24,6 +24,7 @@ export interface IncidentRecord {
   readonly pages: readonly Page[]
 }
 
+/** The answers with the failed site that one service has given. */
 export interface ServiceTraffic {
   readonly service: string
   /** How many answers of this server named the failed site. */
@@ -32,12 +33,14 @@ export interface ServiceTraffic {
   readonly moved?: HurtService['weighted']
 }
 
+/** Something that a person or a program has done during an incident. */
 export interface Action {
   readonly at: number
   readonly by: string
   readonly text: string
 }
 
+/** An attempt to notify a receiver of an incident. */
 export interface Page {
   readonly at: number
   readonly receiver: string
@@ -52,7 +55,7 @@ export function newRecord(server: string, incident: Incident, savedAt: number): 
   return { format: 1, server, savedAt, incident, ...nothing }
 }
 
-/** A record has at most so many actions, and so many pages. */
+/** The most actions in a record, and the most pages. */
 export const EVENTS_MAX = 200
 
 const text = z.string()

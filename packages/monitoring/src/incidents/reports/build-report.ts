@@ -72,7 +72,7 @@ export function isContradicted(group: readonly Testimony[]): boolean {
 
 const CONTRADICTED = 'The majority contradicts this incident: only an isolated server saw a failure.'
 
-/** A server that was away sees the end too late. */
+/** When an incident has ended, by all its records. A server that was away sees the end too late. */
 function endOf(group: readonly Testimony[]): number | undefined {
   const sureUntil = maxOf(group.map((one) => one.sureUntil))
   const ends = group.flatMap(({ upAt }) => (upAt !== undefined && upAt >= sureUntil ? upAt : []))

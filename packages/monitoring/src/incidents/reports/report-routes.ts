@@ -24,12 +24,14 @@ interface Records {
 /** Finds what an incident has cost, in this server's history of availability. */
 export type CostReader = (incident: CostedIncident) => Promise<IncidentCosts>
 
+/** The incident whose cost is asked for. */
 export interface CostedIncident extends TimeRange {
   /** Each server gives the incident an id of its own. */
   readonly ids: ReadonlySet<string>
   readonly services: ReadonlySet<string>
 }
 
+/** What an incident has cost, by the history of availability. */
 export interface IncidentCosts {
   /** By service. A service that was not measured is missing. */
   readonly services: ReadonlyMap<string, { readonly lostSeconds: number; readonly lastResortSeconds: number }>
@@ -92,7 +94,7 @@ export function addReportRoutes(server: Server, records: Records): void {
 
 const UNMEASURED = { lostSeconds: null, lastResortSeconds: null }
 
-/** See `AliasLister`. `self` is the name of this server. */
+/** Finds the ids that stand for the same incident as another one: see `AliasLister`. `self` is the name of this server. */
 export async function listAliases(records: Records, self: string): ReturnType<AliasLister> {
   const aliases = new Map<string, string>()
   for (const group of await groupRecords(records)) {

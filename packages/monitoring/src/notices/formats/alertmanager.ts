@@ -1,6 +1,7 @@
 import type { Notice } from '../compose-notice.ts'
 import { changesOf, type Format, type Message, type PrintContext } from './format.ts'
 
+/** The format for Alertmanager. */
 export const ALERTMANAGER: Format = {
   keepsAlerts: true,
   mergesAlerts: true,

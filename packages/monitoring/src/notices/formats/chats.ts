@@ -1,6 +1,8 @@
 import { type Format, type Message, remedyOf, STATELESS, shorten, TEXT_OCTETS_MAX } from './format.ts'
 
+/** The format for a webhook of Slack. */
 export const SLACK: Format = { ...STATELESS, print: (message) => [printForSlack(message)] }
+/** The format for a workflow of Microsoft Teams. */
 export const TEAMS: Format = { ...STATELESS, print: (message) => [printForTeams(message)] }
 
 /** https://api.slack.com/reference/surfaces/formatting#escaping */

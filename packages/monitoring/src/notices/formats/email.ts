@@ -2,6 +2,7 @@ import type { Mail } from '@windrose/core'
 import { printableText } from '@windrose/text'
 import { type Format, type Message, remedyOf, STATELESS, shorten, TEXT_OCTETS_MAX } from './format.ts'
 
+/** The format for e-mail. */
 export const EMAIL: Format = {
   ...STATELESS,
   isMail: true,

@@ -2,15 +2,15 @@ import { seeRemedies } from '@windrose/api'
 import type { NotifyTarget } from '@windrose/config'
 import type { Notice } from '../compose-notice.ts'
 
-/** How a kind of receiver treats messages, and how they are printed for it. */
+/** How a kind of receiver treats messages, and how they are composed for it. */
 export interface Format {
-  /** It keeps an alert for each update. The others get one end, since they take "up" for the end of all harm. */
+  /** Whether it keeps an alert for each update. The others get one end, since they take "up" for the end of all harm. */
   readonly keepsAlerts: boolean
-  /** It merges the alerts that have equal labels, so every server sends to it at once. */
+  /** Whether it merges the alerts that have equal labels, so that every server sends to it at once. */
   readonly mergesAlerts: boolean
-  /** It forgets what is not repeated, so each request has all open alerts, and an end is repeated too. */
+  /** Whether it forgets what is not repeated. Each request then has all open alerts, and an end is repeated too. */
   readonly forgetsAlerts: boolean
-  /** An alert there never ends by itself, so an attempt is resolved even if it seems to have failed. */
+  /** Whether an alert there never ends by itself. An attempt is then resolved even if it seems to have failed. */
   readonly needsEnd: boolean
   /** It may take minutes to accept a message, and drops a copy that has the same id. */
   readonly isMail?: boolean
@@ -47,6 +47,7 @@ export interface OpenAlerts {
   readonly tickets: readonly number[]
 }
 
+/** What a format needs besides the message. */
 export interface PrintContext extends OpenAlerts {
   /** Equal in all attempts to send one message to one receiver, and in no others. */
   readonly messageId: string
@@ -58,7 +59,7 @@ export interface PrintContext extends OpenAlerts {
   readonly theirTime: number | undefined
 }
 
-/** A test names no alerts, because it has only one. */
+/** The alerts that a message triggers and resolves. A test names none, because it has only one. */
 export function changesOf(message: Message): AlertChanges {
   return (
     message.alerts ?? (message.status === 'up' ? { firing: [], ended: [message] } : { firing: [message], ended: [] })
@@ -70,10 +71,13 @@ export function remedyOf({ status, kind }: Message): string {
   return status === 'up' || kind === 'test' ? '' : ` What to do: ${seeRemedies([kind])}.`
 }
 
-/** JSON makes at most six octets of one, so this fits every receiver. */
+/** The size limit of a message's text. JSON makes at most six octets of one, so this fits every receiver. */
 export const TEXT_OCTETS_MAX = 4000
 
-/** It counts octets of UTF-8, which are never fewer than the characters, however a receiver counts these. */
+/**
+ * Cuts a text to a size, and marks the cut. It counts octets of UTF-8, which are never fewer than the characters, however a receiver counts
+ * these.
+ */
 export function shorten(text: string, octetsMax: number): string {
   if (Buffer.byteLength(text) <= octetsMax) return text
   return `${text.slice(0, new TextEncoder().encodeInto(text, new Uint8Array(octetsMax - 3)).read)}...`

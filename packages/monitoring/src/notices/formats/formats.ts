@@ -24,6 +24,7 @@ export function formatNameOf(target: NotifyTarget): FormatName {
   return target.kind === 'command' ? 'command' : target.format
 }
 
+/** The format in which a receiver gets its messages. */
 export function formatOf(target: NotifyTarget): Format {
   return FORMATS[formatNameOf(target)]
 }

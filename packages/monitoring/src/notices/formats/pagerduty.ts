@@ -1,6 +1,7 @@
 import { hash } from 'node:crypto'
 import { changesOf, type Format, type Message, type PrintContext, shorten, TEXT_OCTETS_MAX } from './format.ts'
 
+/** The format for PagerDuty. */
 export const PAGERDUTY: Format = {
   keepsAlerts: true,
   mergesAlerts: false,

@@ -33,7 +33,7 @@ export function outlineReceivers(targets: readonly NotifyTarget[]): readonly Out
   })
 }
 
-/** Undefined if they are malformed, or if the server publishes none. */
+/** Reads the receivers that another server has published. Undefined if they are malformed, or if the server publishes none. */
 export function readOutlines(published: unknown): readonly Outline[] | undefined {
   return OUTLINES.safeParse(published).data
 }

@@ -63,6 +63,7 @@ export function hasScope({ services, team }: NotifyTarget): boolean {
   return services !== undefined || team !== undefined
 }
 
+/** The characters in a `receiverName`. */
 export const NAME_LENGTH = 8
 
 /** A name that is equal on all servers with the same target. Saved notices have it, so it must not change. */
@@ -76,7 +77,7 @@ export function nameOf(target: NotifyTarget): string {
   return hash('sha256', text, 'hex').slice(0, NAME_LENGTH)
 }
 
-/** A URL may contain a secret, so print only its host. */
+/** Formats a receiver by its command, address or host. A URL may contain a secret, so the rest of it is left out. */
 export function formatTarget(target: NotifyTarget): string {
   if (target.kind === 'command') return target.command
   return target.envelope?.to ?? target.routingKey?.file ?? formatUrl(target)

@@ -28,7 +28,7 @@ export function neededClaims({ kind, subject }: About, harm: Harm): readonly str
 /** Each beat tests all shared harms, and a lost site has thousands. */
 const OF_POOLS = new LastResult<readonly string[]>()
 
-/** A failover that works costs few requests. All other harm means that users get errors. */
+/** Whether a harm means that users get errors. All do but a failover that works, which costs few requests. */
 export function causesErrors({ about, harm, isFlapping }: NamedHarm): boolean {
   return about.kind !== 'site_down' || harm.kind === 'no_address' || isFlapping
 }

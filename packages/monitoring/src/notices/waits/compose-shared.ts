@@ -37,6 +37,7 @@ interface Context {
   readonly titleOf: (site: string) => string
 }
 
+/** What a page says and records beside its own news. */
 export interface SharedNotice {
   /** The sentences for its news, and for the repetition of an alert with these harms. */
   readonly remarks: readonly string[]

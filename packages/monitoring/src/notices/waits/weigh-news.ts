@@ -15,7 +15,10 @@ export interface WeighedNews {
   readonly held: readonly Harm[]
 }
 
-/** `pagedAt` is when the open page of this topic was sent, in epoch milliseconds. */
+/**
+ * Judges the news of an alert for a receiver with `page_after`. `pagedAt` is when the open page of this topic was sent, in epoch
+ * milliseconds.
+ */
 export function weighNews(
   alert: Alert,
   harms: ToldHarms,

@@ -13,6 +13,7 @@ import { type Change, changeMachine } from './change-machine.ts'
 import type { PublishedMove } from './change-settings.ts'
 import { changeSettings } from './change-settings.ts'
 
+/** The edits that a member's joining or leaving makes in a folder, before they are written. */
 export interface FolderChange {
   readonly move: PublishedMove
   /** The files that `write` changes. */

@@ -51,6 +51,7 @@ export function parseKeys(file: string, text: string): FleetKeys {
   return read
 }
 
+/** The text of fleet.yaml with a member's key added or removed. */
 export function changeKeys(file: string, text: string, { member, joins }: Change): string {
   const keys = new Map(parseKeys(file, text))
   const writer = writerKey(member)
@@ -69,6 +70,7 @@ export function changeKeys(file: string, text: string, { member, joins }: Change
   )
 }
 
+/** The text of redis.conf with a member's user added or removed. */
 export function changeUsers(text: string, { member, joins }: Change): string {
   const user = userOf(machineOf(member))
   if (joins === undefined) return text.replace(new RegExp(`^user ${user} .*\n?`, 'm'), '')
@@ -80,6 +82,7 @@ function addLine(text: string, line: string): string {
   return `${text.trimEnd()}\n${line}\n`
 }
 
+/** The text of windrose.yaml with a member's store added or removed. */
 export function changeStores(file: string, text: string, { joins, store }: Change): string {
   if (store === undefined) return text
   const settings = parseSettings(file, text)
@@ -89,6 +92,7 @@ export function changeStores(file: string, text: string, { joins, store }: Chang
   return index < 0 && name !== undefined ? addItem(text, ['health', 'stores'], formatStore(store, name)) : text
 }
 
+/** The text of an agent's options with a store added or removed. */
 export function changeOptions(text: string, store: string | undefined, isAdded: boolean): string {
   if (store === undefined) return text
   const option = `--store ${store} `

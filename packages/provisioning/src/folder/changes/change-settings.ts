@@ -12,6 +12,7 @@ export interface Move {
   readonly isJoining: boolean
 }
 
+/** The zones that a server joins or leaves. */
 export interface ChangedZones {
   /** The zones that the server joins or leaves. Each has a parent to tell. */
   readonly zones: readonly string[]
@@ -79,7 +80,7 @@ export function changeSettings({ files, dir, zone }: Settings, move: Move, other
   }
 }
 
-/** A zone that is transferred from a primary has no path. */
+/** The zones of a configuration, with the paths of their files. One that is transferred from a primary has no path. */
 export function listZoneFiles(
   { zones }: WrittenSettings,
   dir: string,
@@ -106,6 +107,7 @@ function changeVantages(
     : removeItem(text, path, Object.keys(vantages).indexOf(vantage))
 }
 
+/** A member's joining or leaving, with what it changes in the fleet settings. */
 export interface PublishedMove extends Move, ChangedZones {
   /** Whether the fleet settings in force lack it. */
   readonly needsApply: boolean

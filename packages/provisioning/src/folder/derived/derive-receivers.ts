@@ -34,7 +34,7 @@ export function listNamedFiles(value: unknown): string[] {
   })
 }
 
-/** The same for the same keys and values, in any order. A URL may be a secret, so this is a hash. */
+/** An id that is equal for receivers with the same keys and values, in any order. A URL may be a secret, so it is a hash. */
 export function idOfReceiver(receiver: unknown): string {
   return hashOctets(Buffer.from(stringify(receiver ?? null, { sortMapEntries: true }))).slice(0, 16)
 }
@@ -62,6 +62,7 @@ export function followReceivers(
   return `${rest}\n${added.length === 0 ? '' : `\nnotify:\n${added.map((one) => `  - ${one}\n`).join('')}`}`
 }
 
+/** The ids of the receivers in a server's windrose.yaml. */
 export function listReceiverIds(file: string, text: string): string[] {
   const { notify } = parseSettings(file, text)
   return Array.isArray(notify) ? notify.map(idOfReceiver) : []

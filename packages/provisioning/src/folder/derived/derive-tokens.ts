@@ -18,6 +18,7 @@ import {
   type TokenList,
 } from './token-list.ts'
 
+/** The path of the shared tokens file, relative to the folder. */
 export function tokenNameIn(dir: string): string {
   return `${sharedFolderIn(dir)}/${TOKENS_FILE}`
 }

@@ -181,6 +181,7 @@ export class ServerFolder {
 /** A folder for containers is never synced. */
 const EARLIER_MAX = 1000
 
+/** Writes a derived file, and records that in `done`. */
 export function write(dir: string, name: string, content: string | Uint8Array, mode: number, done: Derivation): void {
   try {
     mkdirSync(dirname(join(dir, name)), { recursive: true })

@@ -15,7 +15,10 @@ export interface Source {
   readonly isExecutable: boolean
 }
 
-/** In the folder `dir`. A server that has this name keeps its folder, because its certificates and keys have the name too. */
+/**
+ * The name of the shared folder in `dir`. A server that has this name keeps its folder, because its certificates and keys have the name
+ * too.
+ */
 export function sharedFolderIn(dir: string): string {
   return existsSync(join(dir, SHARED_FOLDER, 'windrose')) ? `operator/${SHARED_FOLDER}` : SHARED_FOLDER
 }
@@ -30,7 +33,7 @@ export function isSetting(name: string): boolean {
   return name.startsWith(`${FLEET_FOLDER}/`)
 }
 
-/** All but the tokens and the receivers, which are merged. Throws a CommandFailure. */
+/** The shared files, without the tokens and the receivers, which are merged. Throws a CommandFailure. */
 export function listShared(dir: string): Source[] {
   const top = sharedFolderIn(dir)
   const merged = [TOKENS_FILE, RECEIVERS_FILE].map((name) => `${top}/${name}`)
@@ -57,6 +60,7 @@ export function refuseClash(shared: readonly Source[], taken: readonly string[])
     )
 }
 
+/** Whether a path is that of a file of a DNSSEC key. */
 export function isZoneKey(path: string): boolean {
   return /\/K[^/]*\+\d+\+\d+\.(key|private)$/.test(path)
 }

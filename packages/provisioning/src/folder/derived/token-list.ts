@@ -7,13 +7,14 @@ import { formatFirst } from '@windrose/text'
 /** A file of tokens. */
 export interface TokenList {
   readonly tokens: readonly KeptToken[]
-  /** The `idOf` each token that was revoked by name. They keep an older copy of the file from bringing it back. */
+  /** The `tokenIdOf` each token that was revoked by name. They keep an older copy of the file from bringing it back. */
   readonly revoked: readonly string[]
 }
 
+/** The list of a missing or empty tokens file. */
 export const NO_TOKENS: TokenList = { tokens: [], revoked: [] }
 
-/** It is shorter than the hash, so that nothing takes it for a token that is still in the file. */
+/** The id of a token. It is shorter than the hash, so that nothing takes it for a token that is still in the file. */
 export function idOf(sha256: string): string {
   return sha256.slice(0, 16)
 }
@@ -21,7 +22,7 @@ export function idOf(sha256: string): string {
 /** Each key of the file is the name of a token, so these stand in comments. */
 const REVOKED = /^# revoked ([\da-f]{16})\b/gm
 
-/** Throws a CommandFailure. */
+/** Parses a tokens file. Throws a CommandFailure. */
 export function parseTokenList(file: string, text: string): TokenList {
   const tokens = readTokens(text)
   if ('problem' in tokens) throw new CommandFailure(`${file}: ${tokens.problem}`)
@@ -30,11 +31,12 @@ export function parseTokenList(file: string, text: string): TokenList {
   return { tokens, revoked: [...text.matchAll(REVOKED)].flatMap(([, id]) => (present.has(id!) ? [] : id!)) }
 }
 
-/** A missing file has no tokens. Throws a CommandFailure. */
+/** Reads a tokens file; a missing one has no tokens. Throws a CommandFailure. */
 export function readTokenList(file: string): TokenList {
   return existsSync(file) ? parseTokenList(file, readTextFile(file)) : NO_TOKENS
 }
 
+/** Formats a tokens file, with its revocations in comments. */
 export function formatTokenList({ tokens, revoked }: TokenList): string {
   const header = '# Tokens of the control API, by their hashes. Made by "windrose keys token"\n'
   return header + formatTokens(tokens) + revoked.map((id) => `# revoked ${id}\n`).join('')
@@ -82,6 +84,7 @@ export function listUnequal(list: TokenList, other: TokenList): string[] {
   return list.tokens.flatMap((token) => (isDeepStrictEqual(bare(token), byName.get(token.name)) ? [] : token.name))
 }
 
+/** Whether two lists have the same tokens with the same rights. */
 export function hasSameTokens(a: TokenList, b: TokenList): boolean {
   return a.tokens.length === b.tokens.length && listUnequal(a, b).length === 0
 }
@@ -92,10 +95,12 @@ export function listMissing(list: TokenList, other: TokenList): string[] {
   return other.tokens.flatMap(({ name }) => (names.has(name) ? [] : name))
 }
 
+/** The warning that a file had lost tokens which still work. */
 export function describeLoss(file: string, names: readonly string[]): string {
   return `${file} had lost the token ${formatFirst(names, 10)}, which still works, and has it again. To end a token, run "windrose keys revoke NAME"`
 }
 
+/** Whether a list has the wanted tokens and revocations. */
 export function isUpToDate(list: TokenList, wanted: TokenList): boolean {
   return hasSameTokens(list, wanted) && list.revoked.length === wanted.revoked.length
 }

@@ -8,6 +8,7 @@ import { isCollection, isMap, isNode, isPair, type Node, type Pair, type YAMLMap
 
 type Path = readonly (string | number)[]
 
+/** Replaces the value at a path of a YAML text. All else stays as it is. */
 export function replaceValue(text: string, path: Path, value: string): string {
   const node = nodeAt(text, path)
   if (!isNode(node)) return text
@@ -34,6 +35,7 @@ export function addItem(text: string, path: Path, item: string): string {
   )
 }
 
+/** Removes an item of a list or a mapping, by its position. */
 export function removeItem(text: string, path: Path, index: number): string {
   const collection = collectionAt(text, path)
   const spans = collection?.items.map((item) => spanOf(text, item)) ?? []
@@ -86,6 +88,7 @@ function splice(text: string, start: number, end: number, inserted: string): str
   return text.slice(0, start) + inserted + text.slice(end)
 }
 
+/** Formats texts as a list of YAML on one line. */
 export function list(values: readonly string[]): string {
   return `[${values.map(scalar).join(', ')}]`
 }

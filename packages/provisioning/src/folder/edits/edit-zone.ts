@@ -26,6 +26,7 @@ export function editZone(apex: string, text: string, change: ServerChange, isSha
   return after?.sort().join() === [...new Set(expected)].sort().join() ? edited : undefined
 }
 
+/** Whether a zone file has an NS record or an address for a host. */
 export function hasServer(apex: string, text: string, host: string): boolean {
   return readRecords(apex, text)?.some((record) => isDelegation(record, host) || isAddress(record, host)) ?? false
 }

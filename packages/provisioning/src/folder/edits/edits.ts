@@ -92,7 +92,7 @@ export interface WrittenSettings {
   >
 }
 
-/** Reads within the limits of the configuration. Throws a CommandFailure. */
+/** Parses a file of `init`, within the limits of the configuration. Throws a CommandFailure. */
 export function parseSettings(file: string, text: string = readTextFile(file)): WrittenSettings {
   const { document, problems } = readDocument(file, text)
   if (document !== undefined && problems.length === 0) return document.value ?? {}
@@ -100,11 +100,12 @@ export function parseSettings(file: string, text: string = readTextFile(file)): 
   throw new CommandFailure(`${file}: ${message}, at line ${position.line}. Correct it first; nothing has changed`)
 }
 
+/** The URLs of the stores in a server's settings. */
 export function storesOf({ health }: WrittenSettings): readonly string[] {
   return (Array.isArray(health?.stores) ? health.stores : []).map((store) => store?.url ?? store)
 }
 
-/** Otherwise a server's own fleet settings are those in force, and other tools deploy them. */
+/** Whether a server takes revisions. If not, its own fleet settings are those in force, and other tools deploy them. */
 export function takesRevisions({ revisions }: WrittenSettings): boolean {
   return revisions === 'on' || revisions === true
 }

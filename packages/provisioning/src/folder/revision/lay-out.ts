@@ -8,6 +8,7 @@ import {
 } from '@windrose/config'
 import { CommandFailure, foreignLines } from '@windrose/terminal'
 
+/** Turns a revision from the API into the files of a pulled folder. */
 export function layOut(body: ConfigBody): LaidOutRevision {
   return layOutRevision(orInvalid(readRevisionFiles(textsOf(body))))
 }

@@ -27,6 +27,7 @@ export function readChoices(dir: string, { send = [], fetch = [], remove = [] }:
   return { send: read(send), fetch: read(fetch), remove: read(remove) }
 }
 
+/** Whether a name is one of the chosen paths, or lies below one. */
 export function isAmongChosen(chosen: readonly string[] | undefined, name: string): boolean {
   return chosen?.some((one) => name === one || name.startsWith(`${one}/`)) ?? false
 }
@@ -39,6 +40,7 @@ export function namesOfFile({ name, member, folder, derived }: Machine, path: st
   return [sourceOf(name, path), source ?? (isUnknown ? path.replace('windrose', sharedFolderIn(dir)) : [])].flat()
 }
 
+/** Whether the user has chosen this file of a machine, by any of its names. */
 export function isChosen(chosen: readonly string[] | undefined, machine: Machine, path: string): boolean {
   return namesOfFile(machine, path).some((name) => isAmongChosen(chosen, name))
 }

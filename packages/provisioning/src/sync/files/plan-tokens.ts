@@ -23,6 +23,7 @@ import type { Findings } from '../findings.ts'
 import type { Machine, SeenMachine } from '../survey.ts'
 import { type Choices, isChosen } from './choices.ts'
 
+/** How the tokens of the folder and of the servers are merged. */
 export interface TokenPlan {
   /** What the running servers add to the folder: their own tokens, and their revocations. */
   readonly found: TokenList

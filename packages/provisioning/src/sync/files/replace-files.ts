@@ -7,8 +7,10 @@ import { quote } from '../../remote/ssh-session.ts'
 import { changeWith, type Files } from '../../remote/transfer.ts'
 import type { SeenMachine } from '../survey.ts'
 
+/** The command that restarts the store of a machine. */
 export const RESTART_STORE: string = `systemctl restart ${Unit.store}`
 
+/** Returns the command that starts all units of a member. */
 export function startCommand(member: FolderMember): string {
   return `systemctl start ${unitsOf(member).join(' ')}`
 }

@@ -18,6 +18,7 @@ export type HandOverRequest =
    */
   | { readonly ask: 'upgrade'; readonly command: readonly string[]; readonly of: number }
 
+/** The last state that a server hands to its successor, or why it cannot. */
 export type HandOverState =
   | ({
       /** That of the state file, whose content `state` is. Readers skip the fields that they do not know. */
@@ -29,6 +30,7 @@ export type HandOverState =
     } & Build)
   | { readonly problem: string }
 
+/** The result of an upgrade: the process that now answers, or why there is none. */
 export type UpgradeOutcome =
   | ({ readonly pid: number; readonly before: string; readonly commitBefore?: string } & Build)
   | { readonly problem: string }

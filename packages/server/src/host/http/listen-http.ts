@@ -4,7 +4,7 @@ import { StartRefused } from '@windrose/snapshot'
 import type { FastifyInstance } from 'fastify'
 import { boundHttpClients, refusePipelining } from './bound-http-clients.ts'
 
-/** The address cannot be used for listening. */
+/** The error of an address that cannot be used for listening. */
 export class ListenRefused extends StartRefused {}
 
 /**

@@ -29,7 +29,7 @@ interface KernelUdpErrors {
   readonly bufferErrors: number
 }
 
-/** Empty if the system has no such counters. */
+/** Reads the kernel's counters of UDP errors; empty if the system has none. */
 export function readKernelUdpErrors(): readonly KernelUdpErrors[] {
   // With ProcSubset=pid, as in the shipped unit, there is no /proc/net.
   const ipv4 = read('/proc/self/net/snmp')

@@ -4,7 +4,10 @@ export interface LoopLag {
   readonly stop: () => void
 }
 
-/** Node's `monitorEventLoopDelay` drops the sample that follows a reset, so it could miss a whole stall. */
+/**
+ * Begins to measure the delay of the event loop. Node's `monitorEventLoopDelay` drops the sample that follows a reset, so it could miss a
+ * whole stall.
+ */
 export function watchLoopLag(): LoopLag {
   let sampledAt = performance.now()
   let windowEnd = sampledAt + WINDOW_MS

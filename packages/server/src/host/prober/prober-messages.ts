@@ -35,4 +35,5 @@ export type ProberMessage =
   /** Sent at intervals, as a heartbeat. `memory` is JSON that is parsed only when needed. */
   | { readonly kind: 'state'; readonly stats: ProberStats; readonly memory: string | undefined }
 
+/** The time between two reports of the prober thread's state. */
 export const STATE_MS = 2000

@@ -3,7 +3,7 @@ import type { Host } from '@windrose/core'
 import { COMMIT, VERSION } from '../../version.ts'
 
 /**
- * `PID START BOOT`, which is unique to a process. START and BOOT are empty if /proc does not show them: then only the pid is left,
+ * A text that is unique to a process: `PID START BOOT`. START and BOOT are empty if /proc does not show them: then only the pid is left,
  * which a later process may have too.
  */
 export function describeProcess(pid: number): string {
@@ -40,6 +40,7 @@ function read(file: string): string {
   }
 }
 
+/** The version, the commit and the start of this process. */
 export const THIS_PROCESS: Host['process'] = {
   version: VERSION,
   commit: COMMIT,

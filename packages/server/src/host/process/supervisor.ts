@@ -17,6 +17,7 @@ export interface Supervisor {
   replacedBy(pid: number, feedsWatchdog: boolean): void
 }
 
+/** Connects to systemd. Without it, the messages go nowhere. */
 export async function findSupervisor(): Promise<Supervisor> {
   const notify = await findSystemd()
   const forgetSockets = (): void => notify('FDSTOREREMOVE=1\nFDNAME=windrose')

@@ -65,14 +65,17 @@ async function loadValue(
 /** A bundle has over a hundred certificates, too many to parse at every check. */
 const AUTHORITIES = new LastResult<ReceiverValue>()
 
-/** The certificate of a receiver does not lead to a trusted authority. */
+/** The error of a receiver whose certificate does not lead to a trusted authority. */
 export class Untrusted extends Error {
   constructor(reason: string) {
     super(`${reason}: put the receiver's authority into "ca_file"`)
   }
 }
 
-/** Without `ca`, a certificate that Node.js does not trust gets a second try with the authorities of the machine. */
+/**
+ * Runs an attempt with the authorities of a receiver. Without `ca`, a certificate that Node.js does not trust gets a second try with those
+ * of the machine.
+ */
 export async function withAuthorities<Result>(
   ca: string | undefined,
   attempt: (ca: string | undefined) => Promise<Result>,

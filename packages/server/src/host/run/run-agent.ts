@@ -16,6 +16,7 @@ import { THIS_PROCESS } from '../process/process-identity.ts'
 import { openAgentState } from '../state-dir/agent-state.ts'
 import { obtainServerName } from '../state-dir/server-name.ts'
 
+/** The options of `windrose agent`. */
 export interface AgentOptions {
   /** The place that its results speak for. */
   readonly vantage: string
@@ -40,6 +41,7 @@ export interface AgentOptions {
   readonly log: Logger
 }
 
+/** A started agent. */
 export interface RunningAgent {
   stop(): Promise<void>
 }

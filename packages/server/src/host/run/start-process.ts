@@ -27,7 +27,7 @@ import { inheritXdp, openXdp } from '../xdp/open-xdp.ts'
 import { type RunningServer, runProcess, type StartOptions } from './run-process.ts'
 import { watchAddresses } from './watch-addresses.ts'
 
-/** With the thread that `serve.ts` has begun to load. */
+/** The options of a start, with the threads that `serve.ts` has begun to load. */
 export interface ProcessOptions extends StartOptions {
   readonly compiler: Compiler
   readonly startAnswering: (options: AnsweringOptions) => Promise<Answering>

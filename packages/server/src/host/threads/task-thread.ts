@@ -1,6 +1,7 @@
 import { type ResourceLimits, Worker } from 'node:worker_threads'
 import { type Cancel, type Clock, keptFile, restoreThread, within, yieldThread } from '@windrose/system'
 
+/** The name and the code of a `TaskThread`. */
 export interface ThreadOptions {
   readonly name: string
   /** Its code calls `answerTasks`. Before an answer it may post `'loaded'`. */
@@ -8,6 +9,7 @@ export interface ThreadOptions {
   readonly resourceLimits?: ResourceLimits
 }
 
+/** The deadline and the priority of one task. */
 export interface TaskOptions {
   /** Counted from the start of the task, without its time in the line. Default: none. */
   readonly deadlineMs?: number

@@ -30,6 +30,7 @@ export function addOutage(history: History, outage: Outage): () => boolean {
   return judgeAlarm(history, { ...watchedOf(service), ...MISTAKES[outage.mistake](history, { ...outage, service }) })
 }
 
+/** The kinds of operator's mistake that can hide an outage. */
 export type Mistake =
   | 'no last resort'
   | 'drained'

@@ -17,6 +17,7 @@ export interface Watched {
   readonly isAnnounced: (world: World, server: ServerMachine) => boolean | undefined
 }
 
+/** A client whose answers the judges of the alarm follow. */
 export interface WatchedClient {
   readonly site: string
   readonly family: Family

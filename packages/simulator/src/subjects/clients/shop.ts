@@ -10,8 +10,11 @@ import { addService } from './clients.ts'
  * For written histories: the service `shop`, with a pool at each of two sites.
  */
 
+/** The address of the shop's machine at the first site. */
 export const AMS = '10.1.1.1'
+/** The address of the shop's machine at the second site. */
 export const ORD = '10.2.1.1'
+/** A fence that keeps the clients of the first site there. */
 export const FENCE: Service['fence'] = { clients: 'ams', sites: ['ams'] }
 
 /** What differs from two servers, and a failover between two fixed addresses. */

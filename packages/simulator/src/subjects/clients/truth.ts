@@ -24,6 +24,7 @@ export interface Fact {
 /** By address. */
 export type Facts = (address: string) => Fact
 
+/** Whether a server must count an endpoint as healthy. */
 export function isHealthy({ listing, result }: Fact): boolean {
   return listing === 'listed' && result === 'up'
 }

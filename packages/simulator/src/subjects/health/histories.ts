@@ -96,6 +96,7 @@ const SINGLES = new Draw('single faults').some(
 /** So many seeds in a row give every history with one fault. */
 export const SINGLE_COUNT: number = SINGLES.length
 
+/** Draws a history with exactly one fault. */
 export function singleFault(seed: number): History {
   const { layout, steps } = SINGLES[seed % SINGLE_COUNT]!
   return healthHistory(seed, layout, steps)

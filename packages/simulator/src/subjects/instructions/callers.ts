@@ -39,6 +39,7 @@ export function drawInstruction(draw: Draw, target: string): Instruction {
   ])()
 }
 
+/** Returns the instruction that drains a target. */
 export function drain(target: string, forMs: number | undefined): Instruction {
   return {
     text: `a drain of ${target}${formatFor(forMs)}`,
@@ -62,6 +63,7 @@ function share(endpoint: string, forMs: number | undefined): Instruction {
   }
 }
 
+/** Returns the instruction that an alert gives about a target. */
 export function alert(target: string): Instruction {
   const notify = (world: World, status: string, endsAt: number): Request => {
     startsAt ??= world.network.wallMs(OUTSIDE)
@@ -80,6 +82,7 @@ export function alert(target: string): Instruction {
   }
 }
 
+/** Returns the instruction that publishes a challenge for a certificate. */
 export function challenge(value: string, forMs: number): Instruction {
   const name = `ops.${ZONE}`
   return {

@@ -36,6 +36,7 @@ const usualQuota = (): OriginLimit => quota(100, 15 * MINUTE)
 const RESTART = { fault: 10_000, backByMs: 100_000, forMs: 4 * MINUTE }
 const DEATH = { fault: MINUTE, leftByMs: 9000, forMs: 20_000 }
 
+/** The scenes with a limit in front of the origins, by name. */
 export const LIMIT_SCENES: Readonly<Record<string, LimitScene>> = {
   'one error, limit with 503': { limit: nginx(503), fault: 'error', forMs: 3 * MINUTE },
   'one error, limit with 429': { limit: nginx(429), fault: 'error', forMs: 3 * MINUTE },

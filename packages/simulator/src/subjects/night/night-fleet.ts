@@ -9,6 +9,7 @@ export const PAGE_AFTER_MS = 15_000
 
 /** The keys of a receiver. It gets JSON, which the judges can read, and which waits only on request. */
 export const WAITING: object = { page_after: `${PAGE_AFTER_MS / 1000}s` }
+/** The keys of a receiver that does not wait. */
 export const AT_ONCE: object = {}
 
 /** Three sites as `init` sets them up: two have a server and a store, and the third has an agent. */

@@ -82,6 +82,7 @@ const PLOTS: Readonly<Record<string, (day: Day) => Promise<void>>> = {
   },
 }
 
+/** The names of the bad days of a pipeline. */
 export const BAD_DAYS: readonly string[] = Object.keys(PLOTS)
 
 /** Deploys while something is wrong already, or goes wrong with them: T7, T10 and T11. */

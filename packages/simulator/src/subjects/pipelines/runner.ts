@@ -4,6 +4,7 @@ import { CommandFailure } from '@windrose/terminal'
 import { call, type Request } from '../../world/user.ts'
 import type { World } from '../../world/world.ts'
 
+/** A command that a pipeline runs against a server. */
 export interface Job {
   readonly target: string
   /** The server that it asks first. It falls back on the others. */
@@ -13,6 +14,7 @@ export interface Job {
   readonly command: (kill: () => void) => Promise<unknown>
 }
 
+/** How a pipeline's command has ended. */
 export interface JobOutcome {
   /** The last line of a deploy that was refused, or has failed. */
   readonly failure?: string

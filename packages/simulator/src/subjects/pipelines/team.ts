@@ -8,10 +8,12 @@ export const LINGER_MS = 4000
 /** The team's other service has no checks, so only overrides change its answers. */
 export const UNCHECKED = { service: 'cart-db', label: 'db.cart', hosts: [2, 3] } as const
 
+/** Returns the address of one of the team's machines at a site. */
 export function addressOf(layout: Layout, site: string, host = 1): string {
   return addressAt(layout, site, 81, host)
 }
 
+/** Returns the team's file, with pools at these sites. */
 export function teamFile(layout: Layout, sites: readonly string[]): string {
   const home = sites[0]!
   const { service, label, hosts } = UNCHECKED

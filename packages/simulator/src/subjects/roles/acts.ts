@@ -10,6 +10,7 @@ type Act = (world: World, cluster: Cluster, draw: Draw) => unknown
 
 export const ACT_MS = 240_000
 
+/** What may happen to a cluster, by name. */
 export const ACTS: Readonly<Record<string, Act>> = {
   'switches over twice': async (world, cluster, draw) => {
     for (let i = 0; i < 2; i++) {

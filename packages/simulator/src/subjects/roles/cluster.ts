@@ -1,5 +1,6 @@
 import type { World } from '../../world/world.ts'
 
+/** One machine of a cluster with roles. */
 export interface Machine {
   readonly address: string
   readonly site: string

@@ -39,6 +39,7 @@ export const EMPTYING = ['a service without endpoints for fed', 'dead addresses 
 /** They need `addFenced`. */
 export const EMPTYING_FENCE = ['an empty pool behind the fence', 'a dead IPv6 address behind the fence'] as const
 
+/** The ways in which an edition differs from the first. */
 export type Change =
   typeof PATIENT | (typeof ROUTINE | typeof WRONG_CHECKS | typeof EMPTYING | typeof EMPTYING_FENCE)[number]
 
@@ -136,6 +137,7 @@ function busyAddresses(layout: Layout): readonly string[] {
   return Array.from({ length: 6 }, (_, i) => addressAt(layout, layout.sites[0]!, SUBNET, 210 + i))
 }
 
+/** Returns the settings of an edition. */
 export function settingsOf({ layout, settings: first }: History, { number, change }: Edition): Settings {
   const settings = structuredClone(first)
   CHANGES[change](settings, number, layout)

@@ -126,6 +126,7 @@ export class Operators {
   }
 }
 
+/** Whether a rollout has not ended yet. */
 export function isRunning({ phase }: RolloutBody): boolean {
   return phase === 'first' || phase === 'rest'
 }

@@ -28,6 +28,7 @@ export interface Spell {
   readonly forMs: number
 }
 
+/** Returns the step that puts some addresses into a condition for a while. */
 export function spellStep({ addresses, condition, atMs, forMs }: Spell): Step {
   return {
     atMs,

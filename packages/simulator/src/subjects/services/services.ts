@@ -21,6 +21,7 @@ export interface Service {
   readonly fence?: { readonly clients: string; readonly sites: readonly string[] } | undefined
 }
 
+/** The endpoints of a drawn service at one site. */
 export interface Pool {
   /** The service in whose `pools` the endpoints are written. For a nested pool that is the inner one. */
   readonly owner: string
@@ -46,6 +47,7 @@ export interface Client {
   readonly addresses: readonly string[]
 }
 
+/** The lifetime of a pushed result. */
 export const PUSH_TTL_MS = 10_000
 
 /** A place has followed a change of an origin after `fallMs` or `riseMs`. Both include the wait for the next probe. */
@@ -55,8 +57,10 @@ export interface Timing {
   readonly riseMs: number
 }
 
+/** The names of the checks that drawn services use. */
 export type CheckName = 'quick' | 'usual' | 'patient' | 'pushed'
 
+/** The checks of drawn services, with their timing. */
 export const CHECKS: Readonly<Record<CheckName, Timing & { readonly keys: object }>> = {
   quick: probed(1000, { timeout: '500ms', rise: 1, fall: 2 }, { fallMs: 6000, riseMs: 2000 }),
   usual: probed(2000, { timeout: '1s', fast_interval: '1s', rise: 2, fall: 2 }, { fallMs: 8000, riseMs: 5000 }),
@@ -165,10 +169,12 @@ export function preferenceOf({ service, pools, site }: Client): readonly Pool[] 
   return pools
 }
 
+/** Returns the family of an address. */
 export function familyOf(address: string): Family {
   return address.includes(':') ? 'ipv6' : 'ipv4'
 }
 
+/** Returns the addresses of one family in a pool. */
 export function addressesOf({ addresses }: Pool, family: Family): readonly string[] {
   return addresses.filter((address) => familyOf(address) === family)
 }

@@ -56,6 +56,7 @@ export type CheckName = 'init' | 'noting' | 'plain' | 'slow'
 
 const PLAIN = { fall: 3, keep_connection: 'off', when_unreliable: 'note' }
 
+/** The checks of these scenes, with their timing. */
 export const CHECKS: Readonly<Record<CheckName, Timing & { readonly keys: object }>> = {
   init: { intervalMs: 5000, checkMs: 8000, keys: {} },
   noting: { intervalMs: 5000, checkMs: 8000, keys: { when_unreliable: 'note' } },

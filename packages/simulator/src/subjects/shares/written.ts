@@ -5,6 +5,7 @@ export function erring(share: number): Origin {
   return { failure: { effect: 'errors', share } }
 }
 
+/** An origin that refuses all connections. */
 export const DEAD: Origin = { outage: { condition: 'restarting' } }
 const FORCED_DEAD: Origin = { override: 'up', outage: { condition: 'erring' } }
 

@@ -138,6 +138,7 @@ const READ_MS = 2000
 /** A server that has started waits this long for the stores. Then it uses its file without comparing it. */
 const COMPARE_MS = 5000
 
+/** Adds a pool whose endpoints come from a file, with its changes and its judge. */
 export function drawFile(history: History, draw: Draw): void {
   const count = draw.between(2, 4)
   const file = new EndpointFile(history, drawPoolOptions(history, draw), count)

@@ -28,6 +28,7 @@ export interface Write extends Wish {
   readonly knownAt: Map<ServerMachine, number>
 }
 
+/** What the caller has learnt about a write. */
 export type Outcome = 'acknowledged' | 'refused' | 'unknown'
 
 /** A write has reached a server that hears its writer. */

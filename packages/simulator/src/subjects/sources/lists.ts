@@ -110,6 +110,7 @@ export class Lists {
 
 const STALE_MS = 40_000
 
+/** Adds a pool whose endpoints come from pushed lists, with its changes and its judge. */
 export function drawLists(history: History, draw: Draw): void {
   const lists = new Lists(history, drawPoolOptions(history, draw), draw.chance(0.4))
   const server = (): string => draw.pick(history.layout.servers).name

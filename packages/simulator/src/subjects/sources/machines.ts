@@ -105,6 +105,7 @@ export class Machines {
 /** In the time of one lease. */
 const RENEWALS = 2.5
 
+/** Adds a pool whose machines register themselves, with its changes and its judge. */
 export function drawMachines(history: History, draw: Draw): void {
   const leaseMs = draw.pick([undefined, 12_000, 12_000, 20_000, 30_000, 60_000, 600_000])
   const machines = new Machines(history, drawPoolOptions(history, draw), leaseMs)

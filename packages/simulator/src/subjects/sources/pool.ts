@@ -7,6 +7,7 @@ import type { Exception } from '../../ruling.ts'
 
 export const GRACE_MS = 20_000
 
+/** The choices for a pool whose endpoints come from a source. */
 export interface PoolOptions {
   readonly site: string
   readonly isChecked?: boolean
@@ -90,6 +91,7 @@ export function addPool(
 
 const FIRST_SUBNET = 100
 
+/** Draws the choices for such a pool. */
 export function drawPoolOptions({ layout }: History, draw: Draw): PoolOptions {
   const isChecked = draw.chance(0.7)
   const isNested = draw.chance(0.2)

@@ -178,6 +178,7 @@ function recordOf(owner: string, rtype: number, rdata: Uint8Array): Rr {
   return { owner: readName(owner) as Name, rtype, rclass: Rclass.IN, ttl: TTL_S, rdata }
 }
 
+/** Adds a pool whose endpoints come from SRV records, with its changes and its judge. */
 export function drawSrvName(history: History, draw: Draw): void {
   const count = draw.between(2, 4)
   const name = new SrvName(history, { ...drawPoolOptions(history, draw), hasStandby: draw.chance(0.4) }, count)

@@ -126,6 +126,7 @@ function composeUpdate(label: string, record: Omit<Rr, 'owner' | 'rtype'>, id: n
 
 const ADDITIONALS_OFFSET = 10
 
+/** Adds a pool whose endpoints come from dynamic updates, with its changes and its judge. */
 export function drawUpdates(history: History, draw: Draw): void {
   const updates = new Updates(history, { ...drawPoolOptions(history, draw), isNested: false })
   const server = (): string => draw.pick(history.layout.servers).name

@@ -6,10 +6,15 @@ import { revisionOf, ZONE } from '../../world/configuration.ts'
 import { CLOSED_PORT } from '../../world/network.ts'
 import { resolve } from '../../world/resolver.ts'
 
+/** The name under which the platform owns its files. */
 export const PLATFORM = 'platform'
+/** The teams of these histories. */
 export const TEAMS = ['red', 'green', 'blue'] as const
+/** The platform and the teams. */
 export const OWNERS: readonly Owner[] = [PLATFORM, ...TEAMS]
+/** The name of a team. */
 export type Team = (typeof TEAMS)[number]
+/** The platform or a team. */
 export type Owner = typeof PLATFORM | Team
 
 /** The files of one owner. The TXT record with the owner's name shows which ones a server answers with. */
@@ -21,11 +26,15 @@ export interface Edition {
 /** The platform's own files, and a team before its first apply. */
 export const FIRST: Edition = { number: 0, change: 'only a record' }
 
+/** The changes that a team may make. */
 export const OF_TEAM = ['only a record', 'a pool at the spare site', 'a fence around the spare site'] as const
+/** The changes that the platform may make. */
 export const OF_PLATFORM = ['only a record', 'no spare site'] as const
+/** The changes that exceed a team's rights. */
 export const EXCESSES = ["another owner's record", "another owner's name", 'a probe outside its networks'] as const
 /** Its trial would take 80 s to find the fault. */
 export const SLOW = 'a check that fails slowly'
+/** The ways in which an edition differs from the first. */
 export type Change = typeof SLOW | (typeof OF_TEAM | typeof OF_PLATFORM | typeof EXCESSES)[number]
 
 const SUBNET = 80
@@ -41,6 +50,7 @@ export function addFirstEdition({ layout, settings }: History): void {
   for (const team of TEAMS) settings.tokens[team] = { role: 'administer', team }
 }
 
+/** Returns the platform's files in an edition. */
 export function platformFiles({ layout, settings: first }: History, { number, change }: Edition): object {
   const settings = structuredClone(first)
   if (change === 'no spare site') delete settings.sites[SPARE]
@@ -48,6 +58,7 @@ export function platformFiles({ layout, settings: first }: History, { number, ch
   return revisionOf(layout, { ...settings, records })
 }
 
+/** Returns a team's files in an edition. */
 export function teamFiles(layout: Layout, team: Team, edition: Edition): object {
   const { number, change } = edition
   const home = layout.sites[0]!
@@ -75,18 +86,22 @@ export function teamFiles(layout: Layout, team: Team, edition: Edition): object 
   }
 }
 
+/** Whether an edition has a fence around the spare site. */
 export function isFenced({ change }: Edition): boolean {
   return change === 'a fence around the spare site'
 }
 
+/** Whether a team's edition names the spare site. */
 export function usesSpare(edition: Edition): boolean {
   return isFenced(edition) || edition.change === 'a pool at the spare site'
 }
 
+/** Whether the platform's edition has the spare site. */
 export function hasSpare(platform: Edition): boolean {
   return platform.change !== 'no spare site'
 }
 
+/** Whether an edition exceeds the team's rights. */
 export function isExcess({ change }: Edition): boolean {
   return EXCESSES.some((one) => one === change)
 }

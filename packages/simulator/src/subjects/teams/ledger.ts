@@ -14,6 +14,7 @@ export interface Holding {
   readonly previous?: Edition
 }
 
+/** The edition that each owner has in one revision. */
 export type Holdings = Readonly<Record<Owner, Holding>>
 
 /** What one server shows at one moment. */

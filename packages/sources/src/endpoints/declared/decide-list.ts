@@ -7,7 +7,7 @@ import { digestOf, type Known, type Reading, vote } from './readings.ts'
  * does not empty it, and the file that another finds at its start does not change it: that file may come from an old image.
  */
 
-/** A list that no server has renewed for so long counts as failing. */
+/** The age at which a list that no server has renewed counts as failing. */
 export const STALE_MS = 300_000
 
 /** What this server reads. Only files have the two times, in epoch milliseconds. */
@@ -15,7 +15,7 @@ export interface OwnReading extends Known {
   readonly modifiedAt: number | undefined
   /** Since when the file has had these endpoints: writing the same ones again does not make it newer. */
   readonly contentAt: number | undefined
-  /** This process has seen no change of the source, not even a new write. */
+  /** Whether this process has seen no change of the source, not even a new write. */
   readonly isFirst: boolean
 }
 
@@ -30,6 +30,7 @@ export interface CurrentVersion {
   readonly contentAt: number | undefined
 }
 
+/** What a server knows when it decides on the list of a file or an SRV name. */
 export interface Situation {
   readonly own: OwnReading
   /** Whether the own reading has changed, or has come back after a failure, since the last decision. */
@@ -42,6 +43,7 @@ export interface Situation {
   readonly current: CurrentVersion | undefined
 }
 
+/** What a server does with the list of a file or an SRV name. */
 export type Decision =
   | { readonly action: 'keep' }
   /** Keep the list, and do not use the first reading of the file later either, when the server that contradicts it is away. */
@@ -57,7 +59,7 @@ export type Decision =
 
 const KEEP: Decision = { action: 'keep' }
 
-/** The readings of an SRV name are votes. */
+/** Decides on the list of an SRV name. The readings of the servers are votes. */
 export function decideSrvList(situation: Situation): Decision {
   const { own, listed, current } = situation
   const endpoints = countVotes(situation)
@@ -69,7 +71,7 @@ export function decideSrvList(situation: Situation): Decision {
   return endpoints.length > 0 || mayEmpty(situation, current) ? write : KEEP
 }
 
-/** Of two contents of a file, the later one wins. `isOverruled`: an earlier decision was `overrule`. */
+/** Decides on the list of a file. Of two contents, the later one wins. `isOverruled`: an earlier decision was `overrule`. */
 export function decideFileList(situation: Situation, isOverruled: boolean, wallMs: number): Decision {
   const { own, listed, current } = situation
   const write = { action: 'write', endpoints: own.endpoints, contentAt: own.contentAt } as const

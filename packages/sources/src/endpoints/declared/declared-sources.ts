@@ -103,6 +103,7 @@ export function followDeclaredSources(server: WithSources): void {
   clock.every(POLL_MS, poll)
 }
 
+/** The time between two looks at the declared sources. */
 export const POLL_MS = 250
 const SWEEP_MS = 5000
 const STORES_MS = 5000

@@ -46,6 +46,7 @@ export function fileReader(
     })
 }
 
+/** The size limit of a file of endpoints. */
 export const FILE_OCTETS_MAX: number = 4 << 20
 const STILL_MS = 200
 const UNFINISHED_MS = 5000

@@ -32,7 +32,7 @@ export function parseEndpointFile(
   return { problem, ...lineAt(text, text.length - content.length) }
 }
 
-/** A character that would be misread. The problem quotes nothing of the file. */
+/** Finds a character in a list that would be misread. The problem quotes nothing of the file. */
 export function findUnreadableInList(text: string): FileProblem | undefined {
   const found = findUnreadable(text, lineComments(/#/))
   return found && { line: found.line, problem: `${found.message} in column ${found.column}: ${found.hint}` }
@@ -42,7 +42,7 @@ export function findUnreadableInList(text: string): FileProblem | undefined {
 const JSON_START = /^\s*(\{|\[\s*([{\]"]|$))/
 const YAML_START = /^(-\s|---|%YAML|(\[\s*\{\s*)?'?(targets|labels)'?:)/
 
-/** In characters. YAML is parsed on the main thread, and far more slowly than JSON. */
+/** The size limit of a YAML file, in characters. It is parsed on the main thread, and far more slowly than JSON. */
 export const YAML_LENGTH_MAX: number = 256 << 10
 
 /** A `file_sd` file in either notation. */

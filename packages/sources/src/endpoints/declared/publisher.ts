@@ -40,7 +40,7 @@ export class Publisher {
   /** The last reading if it has unresolved targets, and the list that their endpoints were taken from. */
   #incomplete: { readonly reading: GoodReading; readonly listed: Known } | undefined
   #isReadElsewhere = true
-  /** Another server has contradicted the first reading here: see `Decision`. */
+  /** Whether another server has contradicted the first reading here: see `Decision`. */
   #isOverruled = false
   #part: readonly GivenEndpoint[] = []
   /** Whether the reading has changed, or has come back after a failure, since the last list from here. */

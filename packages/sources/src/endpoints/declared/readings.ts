@@ -64,6 +64,7 @@ export class Readings {
   }
 }
 
+/** A short hash of a list of endpoints. */
 export function digestOf(endpoints: readonly ListedEndpoint[]): string {
   return hash('sha256', JSON.stringify(endpoints), 'base64url').slice(0, 16)
 }

@@ -46,8 +46,8 @@ export interface Replacement {
 }
 
 /**
- * Terraform changes a TTL by deleting the RRset and adding it again. Without an address in between, the host would be compiled out
- * of its zone, and resolvers would cache the denial.
+ * For how long the last addresses of a family stay after they were deleted. Terraform changes a TTL by deleting the RRset and adding it
+ * again. Without an address in between, the host would be compiled out of its zone, and resolvers would cache the denial.
  */
 export const BRIDGE_MS = 10_000
 

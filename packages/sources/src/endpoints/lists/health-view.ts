@@ -31,8 +31,8 @@ export interface HealthView {
   /** Whether some client that may use the address has no healthy one of that family, apart from held ones. */
   readonly isNeeded: (list: SourceList, address: string) => boolean
   /**
-   * Whether listed endpoints of the same pool and family can take the place of `one`. One of them must be up, or `min_healthy`
-   * while others await their first verdict. One that is on standby, or drained, replaces only an endpoint that is so too.
+   * Whether listed endpoints of the same pool and family can take the place of `endpoint`. One of them must be up, or `min_healthy` while
+   * others await their first verdict. One that is on standby, or drained, replaces only an endpoint that is so too.
    */
   readonly isReplaced: (list: SourceList, one: ListedEndpoint) => boolean
 }

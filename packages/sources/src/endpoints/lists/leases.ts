@@ -18,6 +18,7 @@ import { type SourceList, timeAfter } from './source-list.ts'
  * `last-resort.ts` says what becomes of the endpoints of a lapsed list.
  */
 
+/** Something that happens to the lease of a list. */
 export type LeaseEvent =
   /** `leftMs` is undefined for a list without a lease. */
   | { readonly kind: 'start'; readonly leftMs: number | undefined }

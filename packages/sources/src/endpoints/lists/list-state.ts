@@ -16,7 +16,7 @@ export interface ListState extends SeenList {
   readonly held: readonly HeldEndpoint[]
 }
 
-/** `leases.ts` has the transitions. `endsAt` includes extensions. */
+/** The phase of a list's lease. `leases.ts` has the transitions. `endsAt` includes extensions. */
 export type Lease =
   | { readonly phase: 'none' }
   | { readonly phase: 'running'; readonly endsAt: number }
@@ -53,6 +53,7 @@ export function isEmptied({ list, listed }: ListState): boolean {
   return listed.length === 0 && !list.lacksAddress
 }
 
+/** Whether an endpoint is held for a grace period, and not after a lapsed lease. */
 export function isGrace(hold: HeldEndpoint['hold']): hold is Grace {
   return hold === 'sudden' || hold === 'replaced'
 }

@@ -2,6 +2,7 @@ import type { Fleet, Peer } from '@windrose/fleet'
 import { levelNames, type PeerEntry } from '@windrose/store'
 import { BEAT_MS } from '@windrose/system'
 
+/** The names of the parts in which servers share their lists. */
 export const LIST_PARTS: ReturnType<typeof levelNames<'lists'>> = levelNames('lists')
 const SOURCE_PARTS = [...LIST_PARTS, 'horizon', 'readings']
 
@@ -42,7 +43,10 @@ export class PeerSync {
   }
 }
 
-/** Longer than the time between two reads of a beat, even if one comes too early for it. */
+/**
+ * The gap between two beats from which a server counts as unheard. It is longer than the time between two reads of a beat, even if one
+ * comes too early for it.
+ */
 export const GAP_MS: number = 2.5 * BEAT_MS
 
 /** Whether all that a server publishes of sources was read in the versions that its beat names. */
@@ -54,7 +58,7 @@ export function hasCurrentParts({ incarnation, versions, parts }: PeerEntry): bo
   })
 }
 
-/** `VANTAGE/NAME`, as lists name their servers. */
+/** The id of a server, `VANTAGE/NAME`, as lists name it. */
 export function idOf({ vantage, name }: Pick<Peer, 'vantage' | 'name'>): string {
   return `${vantage}/${name}`
 }

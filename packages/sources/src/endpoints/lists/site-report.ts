@@ -16,6 +16,7 @@ interface States {
 
 const WHOLE_SITE = '*'
 
+/** Whether the `service` of a list stands for a whole site. */
 export function isSiteReport(service: string): boolean {
   return service === WHOLE_SITE || service.startsWith(`${WHOLE_SITE}:`)
 }
@@ -26,11 +27,12 @@ export function reportService(author: string): string {
   return team === undefined ? WHOLE_SITE : `${WHOLE_SITE}:${team}`
 }
 
-/** Equal for all lists of one owner's source at a site. */
+/** A key that is equal for all lists of one owner's source at a site. */
 export function reportKey({ site, source, author }: SiteSource): string {
   return listKey({ service: reportService(author), site, source })
 }
 
+/** The last report of an owner's source on a whole site. */
 export function latestReport(states: States, from: SiteSource): ListState | undefined {
   return states.stateOf(reportKey(from))
 }

@@ -18,7 +18,7 @@ export interface SourceList {
   readonly since?: readonly number[]
   /** The later priorities of an SRV name. They are not among `endpoints`. */
   readonly standby?: readonly ListedEndpoint[]
-  /** It has what a server found when it began to read a file or an SRV name. Those endpoints may have run for long. */
+  /** Whether it has what a server found when it began to read a file or an SRV name. Those endpoints may have run for long. */
   readonly isInitial?: true
   /** The `at` of the latest version that its writer had received from another server. */
   readonly knewAt?: number
@@ -36,19 +36,19 @@ export interface SourceList {
   readonly expiresAt?: number
   /** If it is not replaced until then, its source counts as failing. The list still counts. */
   readonly staleAt?: number
-  /** A server has seen its lease end. The version stays the same, so any renewal replaces it. */
+  /** Whether a server has seen its lease end. The version stays the same, so any renewal replaces it. */
   readonly hasLapsed?: true
   /** Its writer did not record `hasLapsed`, so only the time of day can tell a new server whether the lease still runs. */
   readonly mayHaveLapsed?: true
   /** The addresses that were healthy when it lapsed, for servers that join later. */
   readonly lastResort?: readonly string[]
-  /** This version and all earlier ones that its writer knew had a lease, or were empty. Its tombstone expires sooner. */
+  /** Whether this version and all earlier ones that its writer knew had a lease, or were empty. Its tombstone expires sooner. */
   readonly isLeasedOnly?: true
-  /** It is part of a listing of a whole site, whose endpoints count together for the grace period. */
+  /** Whether it is part of a listing of a whole site, whose endpoints count together for the grace period. */
   readonly isWhole?: true
-  /** It lists nothing, but its source still has the host, and has only lost its address. */
+  /** Whether it lists nothing, but its source still has the host, and has only lost its address. */
   readonly lacksAddress?: true
-  /** It is that of a host, and none of its endpoints has been ready yet. */
+  /** Whether it is that of a host, and none of its endpoints has been ready yet. */
   readonly isStarting?: true
   /** The `at` of the last version that removed endpoints by name or with `force`. */
   readonly forcedAt?: number
@@ -72,6 +72,7 @@ export interface ListedContent {
   readonly at: number
 }
 
+/** An endpoint in the list of a source. */
 export interface ListedEndpoint {
   /** An IP address in canonical form. */
   readonly address: string
@@ -95,6 +96,7 @@ export interface ListedEndpoint {
   readonly heldUntil?: number
 }
 
+/** The limits of what sources may list. */
 export const SOURCE_LIMITS = {
   /** Endpoints of one list. Held ones come on top. */
   endpoints: 1000,
@@ -113,7 +115,7 @@ export const SOURCE_LIMITS = {
   addressNames: 16,
 } as const
 
-/** `web/fra/asg` */
+/** The key of a list: `web/fra/asg`. */
 export function listKey({ service, site, source }: Pick<SourceList, 'service' | 'site' | 'source'>): string {
   return `${service}/${site}/${source}`
 }
@@ -133,6 +135,7 @@ export function remainsOf({ address, weight, isUnapproved }: ListedEndpoint): Li
   return { address, ...(weight !== undefined && { weight }), ...(isUnapproved && { isUnapproved }) }
 }
 
+/** The endpoints that are not on standby. */
 export function withoutStandby<One extends Pick<ListedEndpoint, 'standby'>>(endpoints: readonly One[]): readonly One[] {
   return endpoints.filter(({ standby }) => !standby)
 }
@@ -142,19 +145,22 @@ export function timeAfter({ writtenAt }: SourceList, time: number): number {
   return time - writtenAt
 }
 
+/** The address family as an index: 0 for IPv4, and 1 for IPv6. */
 export function familyOf(address: string): 0 | 1 {
   return address.includes(':') ? 1 : 0
 }
 
-/** Its size on disk and in the stores. */
+/** The size of a list on disk and in the stores. */
 export function octetsOf(list: SourceList): number {
   return Buffer.byteLength(JSON.stringify(list)) + 1
 }
 
+/** Whether a list is a later version than another. The name of the server breaks a tie. */
 export function isLaterList(one: SourceList, other: SourceList): boolean {
   return one.at === other.at ? one.server > other.server : one.at > other.at
 }
 
+/** A day in milliseconds. */
 export const DAY_MS = 86_400_000
 
 const NAME = z.string().regex(/^[\w*.:-]{1,255}$/)
@@ -164,6 +170,7 @@ const NAME_TEXT_MAX = 4 * NAME_OCTETS_MAX
 const FLAG = z.literal(true).optional()
 const ADDRESS = z.string().refine(isCanonical)
 
+/** The schema of a `ListedEndpoint`. */
 export const LISTED_ENDPOINT: z.ZodType = z.object({
   address: ADDRESS,
   ttl: z.int().min(0).max(TTL_MAX).optional(),

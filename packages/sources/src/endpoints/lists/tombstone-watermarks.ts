@@ -1,7 +1,7 @@
 import { fieldsOf } from '@windrose/fleet'
 import type { SourceList } from './source-list.ts'
 
-/** Values of `at`, by `KIND SERVER`: see `TombstoneWatermarks`. */
+/** The latest known `at` of each server, by `KIND SERVER`: see `TombstoneWatermarks`. */
 export type Marks = Readonly<Record<string, number>>
 
 /**

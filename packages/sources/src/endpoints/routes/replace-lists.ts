@@ -57,7 +57,7 @@ export function touchedByList(
     : touched
 }
 
-/** The platform's operators can remove the lists of teams. Its sources, with the role `register`, cannot. */
+/** Whether a caller is an operator of the platform, who can remove the lists of teams. Its sources, with the role `register`, cannot. */
 export function isOperator(caller: Grant | undefined): boolean {
   return caller?.team === undefined && caller?.role !== 'register'
 }

@@ -4,10 +4,10 @@ import { type Netlink, type NetlinkObject, numberIn, readAttributes, textIn } fr
 export interface Link {
   readonly index: number
   readonly name: string
-  /** As in "ip link add type KIND"; empty for a card. */
+  /** Its kind, as in "ip link add type KIND"; empty for a card. */
   readonly kind: string
   readonly mac: Uint8Array | undefined
-  /** It is up, and has a carrier. */
+  /** Whether it is up, and has a carrier. */
   readonly isUp: boolean
   /** The index of the bond or bridge that it is a port of, and of the interface that it is a VLAN of; 0 for none. */
   readonly master: number
@@ -21,7 +21,7 @@ export interface StackedLink {
   readonly link: Link
   /** The VLAN IDs of its frames on the card, 12 bits each, the outer one first; `any` if a bridge chooses them. */
   readonly tags: number | 'any'
-  /** A bridge is on the way, so its neighbours may be behind another card. */
+  /** Whether a bridge is on the way, so its neighbours may be behind another card. */
   readonly isBridged: boolean
 }
 
@@ -89,7 +89,7 @@ function isOn(upper: Link, lower: Link): boolean {
   return lower.master === upper.index || upper.parent === lower.index
 }
 
-/** IEEE 802.1Q. */
+/** The bits of a VLAN ID (IEEE 802.1Q). */
 export const VLAN_ID_BITS = 12
 
 const GET_LINK = { type: 18, headerOctets: 16 } as const

@@ -63,7 +63,7 @@ export class RoutingWatch {
     this.#libc = libc
   }
 
-  /** Since the last call; true at the first. Throws a SocketError. */
+  /** Whether anything has changed since the last call; true at the first. Throws a SocketError. */
   hasChanged(): boolean {
     try {
       if (this.#fd !== undefined) readSync(this.#fd, DATAGRAM)
@@ -121,13 +121,16 @@ export function readReply(datagram: Buffer, headerOctets: number): { objects: Ne
   return { objects }
 }
 
-/** Also for a value that consists of attributes. Does not throw. */
+/** Reads attributes, also from a value that consists of them. Does not throw. */
 export function readAttributes(octets: Buffer = Buffer.alloc(0)): Attributes {
   const parts = splitParts(octets, ATTRIBUTE_HEAD, 2)
   return new Map(parts.map((part) => [part.readUInt16LE(2) & TYPE_BITS, part.subarray(ATTRIBUTE_HEAD)]))
 }
 
-/** Messages, attributes and next hops all begin with their length, of `lengthOctets`. Stops at one that does not fit. */
+/**
+ * Splits octets into their parts. Messages, attributes and next hops all begin with their length, of `lengthOctets`. Stops at one that does
+ * not fit.
+ */
 export function splitParts(octets: Buffer, headOctets: number, lengthOctets: 2 | 4): Buffer[] {
   const parts: Buffer[] = []
   for (let at = 0; at + headOctets <= octets.length;) {
@@ -157,7 +160,10 @@ const AF_NETLINK = 16
 const SOL_NETLINK = 270
 const NETLINK_ADD_MEMBERSHIP = 1
 const NETLINK_GET_STRICT_CHK = 12
-/** RTNLGRP_LINK; IFADDR, ROUTE and RULE of IPv4 and of IPv6; NEXTHOP. Routes vanish with their link or address unannounced. */
+/**
+ * The multicast groups to listen to: RTNLGRP_LINK; IFADDR, ROUTE and RULE of IPv4 and of IPv6; NEXTHOP. Routes vanish with their link or
+ * address unannounced.
+ */
 const ROUTING_GROUPS: readonly number[] = [1, 5, 7, 8, 9, 11, 19, 32]
 const NLMSG_NOOP = 1
 const NLMSG_ERROR = 2
@@ -166,5 +172,5 @@ const Flag = { request: 1, dump: 0x300 } as const
 const MESSAGE_HEAD = 16
 const ATTRIBUTE_HEAD = 4
 const TYPE_BITS = 0x3fff
-/** The kernel sends at most 32 KiB at once. */
+/** The receive buffer. The kernel sends at most 32 KiB at once. */
 const DATAGRAM = Buffer.allocUnsafeSlow(2 ** 15)

@@ -28,9 +28,12 @@ export interface MachineNetwork {
   readonly links: readonly Link[]
   readonly addresses: readonly OwnAddress[]
   readonly groups: readonly RouteGroup[]
-  /** A router never counts as stale: like the kernel, the filters use it until it fails to confirm its MAC address. */
+  /**
+   * The neighbours that have a MAC address. A router never counts as stale: like the kernel, the filters use it until it fails to confirm
+   * its MAC address.
+   */
   readonly neighbours: readonly Neighbour[]
-  /** Those that are stale, or have no MAC address. */
+  /** The routers that are stale, or have no MAC address. */
   readonly unconfirmedRouters: readonly NextHop[]
 }
 
@@ -40,13 +43,13 @@ export interface RouteGroup {
   readonly port: number
   /** The networks that they are in; none for addresses that stand alone, as those for anycast do. */
   readonly networks: readonly Prefix[]
-  /** The longest match counts. `hops` is as from `lookUpRoute`. */
+  /** Their routes, of which the longest match counts. `hops` is as from `lookUpRoute`. */
   readonly routes: readonly { readonly prefix: Prefix; readonly hops: readonly NextHop[] | undefined }[]
 }
 
-/** Of the machine, and of all groups together. They are read on the main thread, so a full BGP table is too much. */
+/** The most routes of the machine, and of all groups together. They are read on the main thread, so a full BGP table is too much. */
 export const ROUTES_MAX = 4096
-/** Further ones count as unknown. */
+/** The most neighbours that are read. Further ones count as unknown. */
 const NEIGHBOURS_MAX = 4096
 
 /** Reads the network again and again. It lists and looks up routes only after a change. */
@@ -103,7 +106,7 @@ interface Routing extends Pick<MachineNetwork, 'addresses' | 'groups'> {
   readonly routers: ReadonlyMap<string, NextHop>
 }
 
-/** Returns `known` if it is still true. */
+/** Reads the routes. Returns `known` if it is still true. */
 function readRouting(netlink: Netlink, listen: readonly ListenAddress[], known: Routing | undefined): Routing {
   const machine = Object.values(networkInterfaces()).flatMap((list) => list ?? [])
   const prefixes = listRoutingPrefixes(netlink, ROUTES_MAX)
@@ -117,7 +120,10 @@ function readRouting(netlink: Netlink, listen: readonly ListenAddress[], known: 
   return { digest, addresses, groups, routers }
 }
 
-/** The kernel routes all addresses alike that have the same longest prefix, so one question for each prefix covers everything. */
+/**
+ * Asks the kernel for the routes of each group. The kernel routes all addresses alike that have the same longest prefix, so one question
+ * for each prefix covers everything.
+ */
 function lookUpGroups(netlink: Netlink, own: readonly OwnAddress[], prefixes: RoutingPrefixes): RouteGroup[] {
   const all = [...FIXED_PREFIXES, ...prefixes.destinations]
   const [ipv4, ipv6] = [4, 16].map((octets) => samplePrefixes(all.filter(({ address }) => address.length === octets)))
@@ -142,7 +148,7 @@ function lookUpGroups(netlink: Netlink, own: readonly OwnAddress[], prefixes: Ro
   }))
 }
 
-/** `sources` are the prefixes that rules match our address with. */
+/** Groups our addresses by the rules that apply to them. `sources` are the prefixes that rules match our address with. */
 function groupAddresses(own: readonly OwnAddress[], sources: readonly Prefix[]): Omit<RouteGroup, 'routes'>[] {
   const groups = new Map<string, { port: number; networks: Prefix[]; addresses: Address[] }>()
   for (const { address, network, ports } of own) {
@@ -170,7 +176,7 @@ interface OwnAddress {
   readonly ports: readonly number[]
 }
 
-/** `machine` is what `os.networkInterfaces` lists. */
+/** The addresses of the machine that others can reach. `machine` is what `os.networkInterfaces` lists. */
 export function ownAddresses(
   listen: readonly ListenAddress[],
   machine: readonly Pick<NetworkInterfaceInfo, 'address' | 'cidr'>[],
@@ -187,7 +193,10 @@ function covers({ address, family }: ListenAddress, own: Address): boolean {
   return isWildcard(address) ? own.length === (family === 4 ? 4 : 16) : Buffer.from(own).equals(readAddress(address)!)
 }
 
-/** Loopback addresses are not for other machines, and a link-local one counts only on its own link. */
+/**
+ * Whether other machines cannot reach an address. Loopback addresses are not for other machines, and a link-local one counts only on its
+ * own link.
+ */
 function isLocalOnly(address: Address): boolean {
   return address.length === 4 ? address[0] === 127 : address[0] === 0 || address[0] === 0xfe
 }

@@ -10,7 +10,7 @@ import { type Attributes, type Netlink, type NetlinkObject, numberIn, readAttrib
 export interface RoutingPrefixes {
   readonly destinations: readonly Prefix[]
   readonly sources: readonly Prefix[]
-  /** Changes with any route or rule. */
+  /** A digest that changes with any route or rule. */
   readonly digest: string
 }
 
@@ -25,16 +25,16 @@ export interface Neighbour {
   readonly link: number
   readonly address: Address
   readonly mac: Uint8Array
-  /** The kernel has not used it lately, and so would not notice that it is gone. */
+  /** Whether the kernel has not used it lately, and so would not notice that it is gone. */
   readonly isStale: boolean
 }
 
-/** Tells neighbours and routers apart. */
+/** A key that tells neighbours and routers apart. */
 export function neighbourKey(link: number, address: Address): string {
   return `${link} ${address.join()}`
 }
 
-/** Undefined if there are more than `limit` routes or rules; then the socket is of no more use. */
+/** Lists the prefixes of all routes and rules. Undefined if there are more than `limit`; then the socket is of no more use. */
 export function listRoutingPrefixes(netlink: Netlink, limit: number): RoutingPrefixes | undefined {
   const rules = listRules(netlink, limit + 1)
   if (rules.length > limit) return undefined
@@ -107,7 +107,7 @@ export function readNextHops({ header, attributes }: NetlinkObject): NextHop[] {
   return splitParts(several, 8, 2).flatMap((one) => hop(one.readUInt32LE(4), one[2]!, readAttributes(one.subarray(8))))
 }
 
-/** About `limit` at most; with that many, the socket is of no more use. */
+/** Lists about `limit` neighbours at most; with that many, the socket is of no more use. */
 export function listNeighbours(netlink: Netlink, limit: number): Neighbour[] {
   return netlink.list(GET_NEIGHBOUR, limit).flatMap(({ header, attributes }) => {
     const address = attributes.get(NDA_DST)

@@ -3,10 +3,12 @@ import { hash } from 'node:crypto'
 /** A set of texts in four characters each: their sorted hashes. With 10,000 texts, it mistakes one in 1,700 others for one of them. */
 export type Digest = string
 
+/** The digest of a set of texts. */
 export function digestOf(texts: readonly string[]): Digest {
   return [...new Set(texts.map(hashOf))].sort().join('')
 }
 
+/** Whether a digest contains a text. */
 export function digestHas(digest: Digest, text: string): boolean {
   const wanted = hashOf(text)
   let low = 0

@@ -104,7 +104,10 @@ export class FollowedOverrides implements SetView<Override> {
     return all
   }
 
-  /** The overrides must still fit into their part, so trails may be left out: first those of bookings, the latest first. */
+  /**
+   * The trails to save and to publish. The overrides must still fit into their part, so trails may be left out: first those of bookings,
+   * the latest first.
+   */
   get notes(): object | undefined {
     return writeTrails(new Map(this.#ranking.map((id) => [id, this.#trails.get(id)!])))
   }
@@ -139,7 +142,7 @@ export class FollowedOverrides implements SetView<Override> {
   }
 }
 
-/** A target that has no addresses now keeps those that it had last. */
+/** Takes a footprint again in another layout. A target that has no addresses now keeps those that it had last. */
 function retake(footprint: Footprint, layout: Layout): Footprint {
   const fresh = takeFootprint(footprint.target, layout)
   return fresh.sample.length === 0 ? keepFootprint(footprint, layout) : fresh

@@ -18,25 +18,26 @@ export interface Footprint {
   readonly known?: Digest | undefined
   /** The other sites, services or pools that had one of these addresses too, as `service/site` with an empty part for what is no name. */
   readonly others?: readonly string[] | undefined
-  /** There were too many `others` to list. */
+  /** Whether there were too many `others` to list. */
   readonly isCrowded?: boolean | undefined
   /** These steered names tell its service from the `others` if several are renamed at the same time. */
   readonly steered?: string | undefined
   readonly othersSteered?: readonly string[] | undefined
-  /** A source listed some of the addresses. They may register under the new name later. */
+  /** Whether a source listed some of the addresses. They may register under the new name later. */
   readonly isOfSource?: boolean | undefined
   /** The sites, services and pools that came with the change that removed its name. Its addresses may register only there. */
   readonly heirs?: Digest | undefined
-  /** The addresses have left the configuration. A service that gets them later is another one. */
+  /** Whether the addresses have left the configuration. A service that gets them later is another one. */
   readonly isLost?: boolean | undefined
 }
 
-/** A forced "up" stays with its name: where it ends, the checks decide. */
+/** Whether an override follows its addresses to new names. A forced "up" stays with its name: where it ends, the checks decide. */
 export function followsRenames({ action, target }: Override): boolean {
   const { service, site } = namesOf(target)
   return action !== 'up' && (service ?? site) !== undefined
 }
 
+/** Records what a target covers in a layout. */
 export function takeFootprint(target: OverrideTarget, layout: Layout): Footprint {
   const names = namesOf(target)
   const members = layout.within(target)

@@ -25,6 +25,7 @@ export interface Names {
   readonly site?: string | undefined
 }
 
+/** The names in a target that a rename can change. */
 export function namesOf(target: OverrideTarget): Names {
   return {
     service: 'service' in target && !isGlob(target.service) ? target.service : undefined,
@@ -37,6 +38,7 @@ export function unitOf({ service, site }: Names, names: Names): string {
   return `${names.service === undefined ? '' : service}/${names.site === undefined ? '' : site}`
 }
 
+/** The part of a configuration that says where its addresses are. */
 export type LaidOut = Pick<
   IndexedConfiguration,
   'endpoints' | 'services' | 'sites' | 'teams' | 'templates' | 'hosts' | 'steeredNames'
