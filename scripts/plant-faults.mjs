@@ -41,7 +41,9 @@ export async function searchPlanted(args) {
   const [subject, only] = ['--subjects', '--history'].map((option) =>
     args.includes(option) ? args[args.indexOf(option) + 1] : undefined,
   )
-  const faults = FAULTS.filter((one) => (only === undefined ? one.subject === subject : one.history === only))
+  const faults = FAULTS.filter((planted) =>
+    only === undefined ? planted.subject === subject : planted.history === only,
+  )
   const missed = []
   for (const { fault, history, ...change } of faults) {
     const program = await bundleWith(change)

@@ -42,8 +42,8 @@ describe('the packages', () => {
     const drawing = PACKAGES.flatMap((name) => {
       const manifest = readFileSync(join(ROOT, 'packages', name, 'package.json'), 'utf8')
       const imported = [...manifest.matchAll(/"@windrose\/(.+)": "workspace:/g)].map((match) => match[1]!)
-      reached.set(name, new Set(imported.flatMap((one) => [one, ...reached.get(one)!])))
-      const nearest = imported.filter((one) => !imported.some((other) => reached.get(other)!.has(one)))
+      reached.set(name, new Set(imported.flatMap((dependency) => [dependency, ...reached.get(dependency)!])))
+      const nearest = imported.filter((dependency) => !imported.some((other) => reached.get(other)!.has(dependency)))
       return nearest.length === 0 ? [] : [`  ${name} --> ${nearest.join(' & ')}`]
     })
     const page = readFileSync(join(ROOT, 'docs/architecture.md'), 'utf8')
@@ -88,7 +88,9 @@ describe('the files', () => {
 
   test('a folder holds at most 25 source files', () => {
     const folders = SOURCES.map(({ path }) => dirname(path))
-    expect([...new Set(folders)].filter((one) => folders.filter((other) => other === one).length > 25)).toEqual([])
+    expect([...new Set(folders)].filter((folder) => folders.filter((other) => other === folder).length > 25)).toEqual(
+      [],
+    )
   })
 
   test('files are named for what they hold', () => {

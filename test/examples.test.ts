@@ -41,7 +41,7 @@ beforeAll(async () => {
   mkdirSync(join(hidden, 'state/zones'), { recursive: true })
   const text = readFileSync(join(hidden, 'primary/example.com.zone'), 'utf8')
   const { records } = readMasterFile({ file: 'example.com.zone', text, origin: readName('example.com.') })
-  writeFileSync(join(hidden, 'state/zones/example.com.zone'), records.map((one) => `${formatRr(one)}\n`).join(''))
+  writeFileSync(join(hidden, 'state/zones/example.com.zone'), records.map((record) => `${formatRr(record)}\n`).join(''))
 })
 afterAll(() => rmSync(folder, { recursive: true }))
 
@@ -95,7 +95,7 @@ test('canary gives 5 % of the answers of Frankfurt to the canary, and both sites
   })
   const { capacity, ipv4 } = await simulate('canary', { set: [{ target: 'api/fra/192.0.2.20', state: 'down' }] })
   expect(ipv4.moved).toBe(0)
-  expect(Object.fromEntries(capacity.map((one) => [one.site, one.capacity]))).toEqual({ fra: 4000, iad: 6000 })
+  expect(Object.fromEntries(capacity.map((row) => [row.site, row.capacity]))).toEqual({ fra: 4000, iad: 6000 })
 })
 
 test('hidden-primary steers www, and signs the records of the primary', async () => {
@@ -110,7 +110,7 @@ test('company steers 40 services with pools of 1 to 12, and each address belongs
   expect(labels.size).toBe(40)
   expect(new Set(endpoints.map(({ service }) => service))).toEqual(new Set(labels.keys()))
   expect(new Set(endpoints.map(({ address }) => address)).size).toBe(endpoints.length)
-  const sizes = endpoints.map(({ pool }) => endpoints.filter((one) => one.pool === pool).length)
+  const sizes = endpoints.map(({ pool }) => endpoints.filter((endpoint) => endpoint.pool === pool).length)
   expect([Math.min(...sizes), Math.max(...sizes)]).toEqual([1, 12])
 })
 

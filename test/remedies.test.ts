@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { PROBLEM_KINDS, KINDS as TABLE } from '@windrose/api'
 import { parse } from 'yaml'
 import { ALERTMANAGER } from '../packages/monitoring/src/notices/formats/alertmanager.ts'
-import type { Message } from '../packages/monitoring/src/notices/formats/format.ts'
+import type { NoticeMessage } from '../packages/monitoring/src/notices/formats/format.ts'
 import { ROOT } from './source-files.ts'
 
 const GUIDE = read('docs/how-to/troubleshooting.md')
@@ -63,7 +63,7 @@ function alertsOf(section: string): readonly string[] {
 }
 
 function alertnameOf(kind: string): string {
-  const message = { kind, subject: '', update: 0, incident: { upAt: null } } as Message
-  const [alerts] = ALERTMANAGER.print(message, { target: {}, tickets: [], ourTime: 0 })
+  const message = { kind, subject: '', update: 0, incident: { upAt: null } } as NoticeMessage
+  const [alerts] = ALERTMANAGER.compose(message, { target: {}, tickets: [], ourTime: 0 })
   return (alerts as { labels: { alertname: string } }[])[0]!.labels.alertname
 }

@@ -38,7 +38,7 @@ function firesFor(rule, kind) {
 test.each(Object.entries(KINDS))(
   'the Prometheus rules give %s the severity in the table of kinds',
   (kind, { severity }) => {
-    const severities = RULES.filter((one) => firesFor(one, kind)).map(({ labels }) => labels.severity)
+    const severities = RULES.filter((rule) => firesFor(rule, kind)).map(({ labels }) => labels.severity)
     expect(severities).toEqual(severity === 'none' ? [] : [severity])
   },
 )

@@ -62,7 +62,7 @@ test('"is no" is refused where it means "is not a valid", and only there', () =>
 test('the list has each text of a package with its file and line, and nothing from tests', () => {
   const lines = listTexts('answering')
   expect(lines.filter((line) => !/^packages\/answering\/src\/[\w/-]+\.ts:\d+: \S/.test(line))).toEqual([])
-  const [file, line] = lines.find((one) => one.endsWith(': the zone is larger than {} MiB'))!.split(':')
+  const [file, line] = lines.find((candidate) => candidate.endsWith(': the zone is larger than {} MiB'))!.split(':')
   expect(readFileSync(join(ROOT, file), 'utf8').split('\n')[Number(line) - 1]).toContain('the zone is larger than')
 })
 

@@ -9,7 +9,7 @@ import { GeneratorProcess } from './load/generator-process.ts'
 import { enterOwnNetwork, WITH_SBIN } from './network/own-network.ts'
 import { type ListedSuite, PAGES } from './pages.ts'
 import { describeRun } from './report/describe-run.ts'
-import { formatGoals, formatSection } from './report/print-section.ts'
+import { formatGoals, formatSection } from './report/format-section.ts'
 import { findFlaw, replaceSection } from './report/publish.ts'
 import type { Goal } from './report/section.ts'
 import type { Bench } from './suites/bench.ts'
@@ -178,7 +178,7 @@ function hasPrograms(suites: readonly ListedSuite[]): boolean {
     { program: 'ip', package: 'iproute2' },
     ...suites.flatMap(({ programs = [] }) => programs),
   ]
-  const missing = needed.filter(({ program }) => !isOnPath(program)).flatMap((one) => one.package.split(' '))
+  const missing = needed.filter(({ program }) => !isOnPath(program)).flatMap((need) => need.package.split(' '))
   if (missing.length === 0) return true
   console.error(
     `The benchmark needs more programs. On Debian, as root:\n\n  apt-get install ${[...new Set(missing)].join(' ')}\n`,

@@ -10,7 +10,7 @@ import { hasPassed } from './passes.mjs'
 export function formatSummary(results) {
   const commits = results.filter(hasPassed).map(({ commit }) => commit)
   const counts = [...new Set(commits)].map(
-    (commit) => `${commits.filter((one) => one === commit).length} of ${results.length} files passed on ${commit}`,
+    (commit) => `${commits.filter((other) => other === commit).length} of ${results.length} files passed on ${commit}`,
   )
   const others = results.filter(({ outcome }) => outcome !== 'pass')
   return [...counts, ...others.map(({ outcome, file }) => `${outcome.toUpperCase()} ${file}`).sort()].join('\n')

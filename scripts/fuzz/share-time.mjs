@@ -22,7 +22,7 @@ const SEED_STEP = 10_007
 export async function shareTime(targets, { seed, lanes, timeUp, play }) {
   // Runs that are too short for all files begin at different ones.
   const first = seed % targets.length
-  const queue = [...targets.slice(first), ...targets.slice(0, first)].map((one) => ({ ...one, seed, usedMs: 0 }))
+  const queue = [...targets.slice(first), ...targets.slice(0, first)].map((target) => ({ ...target, seed, usedMs: 0 }))
   /** @type {PlayedTurn[]} */
   const played = []
   const runLane = async () => {

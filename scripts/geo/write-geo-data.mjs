@@ -32,7 +32,7 @@ export async function writeGeoData({ dbip, iso, isoEnglish }, out) {
     return {
       code,
       parent,
-      names: [name, names?.geonames, names?.en, OTHER_NAMES[code]].filter((one) => one !== undefined),
+      names: [name, names?.geonames, names?.en, OTHER_NAMES[code]].filter((candidate) => candidate !== undefined),
     }
   })
   /** @type {(name: string, content: string | Uint8Array) => void} */

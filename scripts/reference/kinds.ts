@@ -1,4 +1,4 @@
-import { KINDS, type Kind, NOTE_KINDS } from '../../packages/api/src/problems.ts'
+import { type AlertKind, KINDS, NOTE_KINDS } from '../../packages/api/src/problems.ts'
 import { formatSpan } from '../../packages/text/src/index.ts'
 import { type Blocks, formatTable, markCode } from './blocks.ts'
 import { MEANINGS } from './meanings.ts'
@@ -8,7 +8,7 @@ export function kindBlocks(): Blocks {
   const all = Object.entries(KINDS).map(([kind, rules]) => ({
     ...rules,
     kind,
-    meaning: MEANINGS[kind as Kind],
+    meaning: MEANINGS[kind as AlertKind],
     isNote: NOTE_KINDS.some((note) => note === kind),
     link: `[\`${kind}\`](how-to/troubleshooting.md#${kind})`,
   }))
@@ -23,14 +23,14 @@ export function kindBlocks(): Blocks {
   return {
     pages: formatTable(
       ['`kind`', '`severity`', 'sent when'],
-      pages.map((one) => [one.link, `\`${one.severity}\``, meaningOf(one)]),
+      pages.map((entry) => [entry.link, `\`${entry.severity}\``, meaningOf(entry)]),
     ),
     tickets: tickets.map(({ link }) => link).join(',\n'),
     notes: formatTable(
       ['`kind`', 'ticket', 'meaning'],
-      notes.map((one) => {
-        const when = one.delayMs === 0 ? 'at once' : `after ${formatSpan(one.delayMs)}`
-        return [...(one.sentTo === 'none' ? [`\`${one.kind}\``, 'no'] : [one.link, when]), meaningOf(one)]
+      notes.map((entry) => {
+        const when = entry.delayMs === 0 ? 'at once' : `after ${formatSpan(entry.delayMs)}`
+        return [...(entry.sentTo === 'none' ? [`\`${entry.kind}\``, 'no'] : [entry.link, when]), meaningOf(entry)]
       }),
     ),
   }

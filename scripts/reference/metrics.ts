@@ -1,5 +1,5 @@
 import { controllerMetrics } from '../../packages/cli/src/kubernetes/controller-metrics.ts'
-import type { MetricFamily } from '../../packages/core/src/metrics/print-metrics.ts'
+import type { MetricFamily } from '../../packages/core/src/metrics/format-metrics.ts'
 import { STANDALONE_AGENT_METRICS } from '../../packages/server/src/agent/start-agent.ts'
 import { listMetrics } from '../../packages/server/src/testing/server.ts'
 import { type Blocks, formatCode, formatTable, markCode } from './blocks.ts'
@@ -22,13 +22,15 @@ const NEVER = { success: 0, failure: 0 }
 export async function metricBlocks(): Promise<Blocks> {
   const idle = { watches: [], outcomes: [], unresolvedNames: 0, requests: NEVER, sentAt: 0, events: NEVER }
   const all: Declared[] = [...(await listMetrics()), ...STANDALONE_AGENT_METRICS, ...controllerMetrics(idle)]
-  const metrics = [...new Map(all.map((one) => [one.name, one])).values()].sort((a, b) => (a.name < b.name ? -1 : 1))
+  const metrics = [...new Map(all.map((metric) => [metric.name, metric])).values()].sort((a, b) =>
+    a.name < b.name ? -1 : 1,
+  )
   const sectionOf = ({ name }: Declared): string | undefined =>
     Object.keys(SECTIONS).find((section) => SECTIONS[section]!.test(name.replace('windrose_', '')))
   return Object.fromEntries(
     Object.keys(SECTIONS).map((section) => [
       section,
-      formatMetrics(metrics.filter((one) => sectionOf(one) === section)),
+      formatMetrics(metrics.filter((metric) => sectionOf(metric) === section)),
     ]),
   )
 }

@@ -1,5 +1,5 @@
 import { allCommands, createProgram } from '../../packages/cli/src/program.ts'
-import { pathOf } from '../../packages/cli/src/verbs/define-verb.ts'
+import { commandPath } from '../../packages/cli/src/verbs/define-verb.ts'
 import { API_OPTIONS, JSON_OPTION } from '../../packages/cli/src/verbs/parameters.ts'
 import { type Blocks, formatTable, markCode } from './blocks.ts'
 
@@ -14,18 +14,20 @@ export function optionBlocks(): Blocks {
   const ofApi = verbs.find((verb) => verb.name() === 'status')!.options.filter(({ flags }) => flags in API_OPTIONS)
   return {
     'options that reach a server': formatOptions(ofApi),
-    ...Object.fromEntries(verbs.map((verb) => [pathOf(verb).join(' '), formatVerb(verb)])),
+    ...Object.fromEntries(verbs.map((verb) => [commandPath(verb).join(' '), formatVerb(verb)])),
   }
 }
 
 function formatVerb(verb: Command): string {
-  const reachesServer = Object.keys(API_OPTIONS).every((flags) => verb.options.some((one) => one.flags === flags))
+  const reachesServer = Object.keys(API_OPTIONS).every((flags) => verb.options.some((option) => option.flags === flags))
   const hasJson = verb.options.some(({ description }) => description === JSON_OPTION['--json'].help)
   const own = verb.options.filter(
     ({ flags }) => !(reachesServer && flags in API_OPTIONS) && !(hasJson && flags in JSON_OPTION),
   )
   const operands = verb.usage().replace('[options]', '').replace('[command]', '').trim()
-  const usage = [...pathOf(verb), hasJson && '[--json]', reachesServer && '[--api <url>]', operands].filter(Boolean)
+  const usage = [...commandPath(verb), hasJson && '[--json]', reachesServer && '[--api <url>]', operands].filter(
+    Boolean,
+  )
   const line = `Usage: \`${usage.join(' ')}\`: ${markCode(verb.summary() || verb.description())}.`
   return [line, ...(own.length > 0 ? [formatOptions(own)] : [])].join('\n\n')
 }

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs'
-import { formatReference } from '../../packages/config/src/reference/print-reference.ts'
+import { formatReference } from '../../packages/config/src/reference/format-reference.ts'
 import { RESTART_RULES } from '../../packages/snapshot/src/reload/restart-keys.ts'
 import { fillBlocks } from './blocks.ts'
 import { kindBlocks } from './kinds.ts'

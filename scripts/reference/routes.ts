@@ -1,10 +1,10 @@
 import { ROUTES } from '../../packages/api/src/index.ts'
-import type { Route } from '../../packages/api/src/route.ts'
+import type { RouteSpec } from '../../packages/api/src/route.ts'
 import { type Blocks, formatCode, markCode } from './blocks.ts'
 
 /** One item for each call of the control API, in the order of the OpenAPI document. The paths are too long for a table. */
 export function routeBlocks(): Blocks {
-  const items = Object.entries<Route>(ROUTES).map(([call, { role, input, summary }]) => {
+  const items = Object.entries<RouteSpec>(ROUTES).map(([call, { role, input, summary }]) => {
     const fields = Object.keys(input?.shape ?? {}).filter((name) => !call.includes(`{${name}}`))
     const facts = [
       role === undefined ? 'It needs no token.' : `Role: \`${role}\`.`,

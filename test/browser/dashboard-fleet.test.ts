@@ -171,7 +171,7 @@ ${fleet.health(vantage)}
     await page.goto(`${ord.api}/#timeline`)
     await page.locator('.events li', { hasText: /ams is down for \w+, \w+, \w+ and 9 more/ }).waitFor()
     const [lane, line] = await Promise.all(
-      ['.lane', '.lane .well'].map((one) => page.locator(one).first().boundingBox()),
+      ['.lane', '.lane .well'].map((selector) => page.locator(selector).first().boundingBox()),
     )
     expect(line!.width).toBeLessThan(lane!.width / 2)
   })

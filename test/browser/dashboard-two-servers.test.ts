@@ -4,7 +4,7 @@ import { realClock, realDisk } from '@windrose/system'
 import type { Browser, Page } from 'playwright-core'
 import { openBrowser } from '../../bench/src/measure/open-browser.ts'
 import { DayFiles } from '../../packages/monitoring/src/availability/day-files.ts'
-import { DAY_MS, newTally, startOfDay } from '../../packages/monitoring/src/availability/tally.ts'
+import { createTally, DAY_MS, startOfDay } from '../../packages/monitoring/src/availability/tally.ts'
 
 import { realCompression } from '../../packages/server/src/host/real-host.ts'
 
@@ -24,7 +24,7 @@ const HOUR_MS = 3_600_000
 let fleet: TestFleet
 let origins: readonly [Origin, Origin]
 /** The servers stand outside the sites, so that they outlast them. */
-let one: TestServer
+let first: TestServer
 let two: TestServer
 let browser: Browser
 let page: Page
@@ -47,27 +47,27 @@ ${fleet.health(vantage)}
     const control = (own: string): string => `listen: ${own}, url: "http://${own}"`
     return startServer({ 'windrose.yaml': settings, zone: ZONE }, { control })
   }
-  ;[one, two, browser] = await Promise.all([start('one'), start('two'), openBrowser()])
+  ;[first, two, browser] = await Promise.all([start('one'), start('two'), openBrowser()])
   page = await openPage(browser)
-  await signIn(page, one)
+  await signIn(page, first)
 })
 
 afterAll(async () => {
   await browser.close()
-  for (const server of [one, two]) await server.stop()
+  for (const server of [first, two]) await server.stop()
   await fleet.stop()
   for (const origin of origins) await origin.close()
 })
 
 const section = (title: string) => page.locator('section', { has: page.locator('h2', { hasText: title }) })
-const read = async <Body>(path: string): Promise<Body> => (await page.request.get(`${one.api}/api/v1/${path}`)).json()
+const read = async <Body>(path: string): Promise<Body> => (await page.request.get(`${first.api}/api/v1/${path}`)).json()
 
 async function ask(server: TestServer, name: string, times: number): Promise<void> {
   for (let i = 0; i < times; i++) await dig('127.0.0.1', server.port, `${name}.gslb.example`)
 }
 
 test('Fleet links to the other server, which asks for its own sign-in and leaves the first one signed in', async () => {
-  await page.goto(`${one.api}/#fleet`)
+  await page.goto(`${first.api}/#fleet`)
   await untilHeading(page, 'Both servers are in sync.')
   await page.locator('tr', { hasText: 'two' }).getByRole('link', { name: 'ns1' }).click()
   await page.waitForURL(`${two.api}/#fleet`)
@@ -82,9 +82,9 @@ test('Fleet links to the other server, which asks for its own sign-in and leaves
 })
 
 test('Traffic shows the sum of both servers on each of them', async () => {
-  await ask(one, 'www', 5)
+  await ask(first, 'www', 5)
   await ask(two, 'www', 7)
-  for (const server of [one, two]) {
+  for (const server of [first, two]) {
     await page.goto(`${server.api}/#traffic`)
     await untilHeading(page, '12 queries in the last hour, on 2 servers.')
   }
@@ -103,11 +103,11 @@ test('the strip has a bar for each day in its place, also for days that only the
     { day: today - 2 * DAY_MS, hours: 12, lostMs: HOUR_MS, grade: 'poor' },
   ]
   for (const { day, hours, lostMs } of days) {
-    const tally = { ...newTally(), measuredMs: hours * HOUR_MS, lostMs }
+    const tally = { ...createTally(), measuredMs: hours * HOUR_MS, lostMs }
     await files.write(day, [{ service: 'web', team: null, blocks: [{ from: 0, to: hours * HOUR_MS, tally }] }])
   }
   await two.start()
-  await page.goto(`${one.api}/#now`)
+  await page.goto(`${first.api}/#now`)
   const strip = page.locator('.strips li', { hasText: 'web' })
   const bar = (day: number) => strip.locator(`.day[title^="${new Date(day).toISOString().slice(0, 10)}"]`)
   for (const { day, hours, grade } of days) {
@@ -123,7 +123,7 @@ test('the strip has a bar for each day in its place, also for days that only the
 })
 
 test('the IPv6 map of a service without IPv6 says why it is grey', async () => {
-  await openView(page, `${one.api}/#now`)
+  await openView(page, `${first.api}/#now`)
   const map = section('Client map')
   await map.getByText('the colour of the site that serves it').waitFor()
   await map.getByText('IPv6', { exact: true }).click()
@@ -134,7 +134,7 @@ test('the IPv6 map of a service without IPv6 says why it is grey', async () => {
 })
 
 test('the map and Redundancy show a service whose only site is down, while another has a site left', async () => {
-  await openView(page, `${one.api}/#now`)
+  await openView(page, `${first.api}/#now`)
   await origins[0].close()
   await section('Redundancy').getByText('No healthy site is left for admin.').waitFor()
   const map = section('Client map')
@@ -147,9 +147,9 @@ test('the map and Redundancy show a service whose only site is down, while anoth
 
 test('a report adds up the answers of both servers, and reads the same on each', async () => {
   const { incidents } = await read('incidents')
-  await ask(one, 'admin', 3)
+  await ask(first, 'admin', 3)
   await ask(two, 'admin', 4)
-  for (const server of [one, two]) {
+  for (const server of [first, two]) {
     await page.goto(`${server.api}/#incident?id=${incidents[0]!.id}`)
     await untilHeading(page, 'Site fra')
     await page.getByText(/^Answers that named the failed site: about 7\b/).waitFor()
@@ -158,7 +158,7 @@ test('a report adds up the answers of both servers, and reads the same on each',
 
 test('with all sites down, no country has the colour of a site, and Redundancy says that nothing is left', async () => {
   await origins[1].close()
-  await page.goto(`${one.api}/#now`)
+  await page.goto(`${first.api}/#now`)
   await section('Redundancy').getByText('No redundancy is left: no service has a healthy site.').waitFor()
   const map = section('Client map')
   await map.getByText(/^Hatched: clients get (fra and iad|iad and fra), where web is down\./).waitFor()
@@ -178,12 +178,12 @@ describe.each([
   let wrong: Page
   beforeAll(async () => {
     wrong = await openPage(browser, Date.now() + offsetMs)
-    await signIn(wrong, one)
+    await signIn(wrong, first)
   })
   afterAll(() => wrong.close())
 
   test('the page is live, and the Timeline has the events that have happened', async () => {
-    await wrong.goto(`${one.api}/#timeline`)
+    await wrong.goto(`${first.api}/#timeline`)
     await wrong.locator('.live', { hasText: /^live/ }).waitFor()
     await wrong
       .locator('.events li', { hasText: /Cached answers for fra have expired/ })
@@ -193,7 +193,7 @@ describe.each([
 
   test("a drain is booked by the server's clock", async () => {
     const start = new Date(Date.now() + 2 * HOUR_MS).toISOString().slice(0, 16)
-    await wrong.goto(`${one.api}/#drain?site=iad`)
+    await wrong.goto(`${first.api}/#drain?site=iad`)
     await wrong.getByRole('button', { name: /^Drain .*iad.* …$/ }).click()
     await wrong.getByLabel('Reason').fill('new switch')
     await wrong.getByLabel(/^Start/).fill(start.slice(11))
@@ -202,13 +202,13 @@ describe.each([
       () => read<OverridesBody>('overrides'),
       (body) => body.planned.length > 0,
     )
-    await one.verb('override', 'clear', planned[0]!.id)
+    await first.verb('override', 'clear', planned[0]!.id)
     expect(planned[0]!.startsAt.slice(0, 16)).toBe(start)
   })
 })
 
 test('without its store, Fleet names the store, and does not call the other server unreachable', async () => {
-  await page.goto(`${one.api}/#fleet`)
+  await page.goto(`${first.api}/#fleet`)
   await fleet.stores[0]!.stop()
   await untilHeading(page, 'This server cannot reach any store.')
   await page.getByText('It cannot see whether two/ns1 is up.').waitFor()

@@ -201,8 +201,8 @@ zones:
     await heading('All users reach a healthy site.')
     const ask = async (): Promise<readonly [string, string]> => {
       const { answer } = await dig('127.0.0.1', server.port, 'whoami.gslb.example', 'TXT', '+subnet=81.2.69.0/24')
-      const [, one] = /code ([-\w]+)/.exec(answer.join())!
-      return [one!, (await server.verb('explain', one!)).output]
+      const [, signInCode] = /code ([-\w]+)/.exec(answer.join())!
+      return [signInCode!, (await server.verb('explain', signInCode!)).output]
     }
     // A code has the time in whole seconds, and the end of the drain may be in the same one.
     ;[code] = await eventually(ask, ([, explained]) => explained.includes(`A ${FRA}`))

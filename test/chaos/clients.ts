@@ -82,7 +82,7 @@ export class Clients {
 
   /** The site in a server's last answer to the clients of `home`. */
   given(server: number, home: number): number | undefined {
-    return this.#given.get(keyOf(server, home))?.site
+    return this.#given.get(clientKey(server, home))?.site
   }
 
   get outcome(): Outcome {
@@ -105,7 +105,7 @@ export class Clients {
     const given = answer && this.#world.sites.find((site) => this.#world.network.address(site) === answer.addresses)
     this.#judge(server, home, given, askedAt)
     if (answer === undefined) return
-    const key = keyOf(server, home)
+    const key = clientKey(server, home)
     const before = this.#given.get(key)
     // A starting server answers the queries that have waited for it in any order.
     if (before !== undefined && askedAt < before.at) return
@@ -136,7 +136,7 @@ export class Clients {
   }
 }
 
-function keyOf(server: number, home: number): string {
+function clientKey(server: number, home: number): string {
   return `${SITES[server]} answers clients of ${SITES[home]} with`
 }
 

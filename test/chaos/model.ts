@@ -1,6 +1,6 @@
 import { spawn } from 'node:child_process'
 import type { Section } from '../../bench/src/report/section.ts'
-import type { History } from '../../packages/simulator/src/history.ts'
+import type { SimulatedHistory } from '../../packages/simulator/src/history.ts'
 import { play } from '../../packages/simulator/src/play.ts'
 import { SINGLE_COUNT, severalFaults, singleFault } from '../../packages/simulator/src/subjects/health/histories.ts'
 
@@ -35,7 +35,7 @@ export async function model(overlapping: number): Promise<Section> {
   }
 }
 
-async function countBroken(set: string, historyOf: (seed: number) => History, count: number): Promise<number> {
+async function countBroken(set: string, historyOf: (seed: number) => SimulatedHistory, count: number): Promise<number> {
   let broken = 0
   for (let seed = 0; seed < count; seed++) {
     const { breach } = await play(historyOf(seed))

@@ -76,7 +76,7 @@ function outcomesFor(trials: readonly Played[], isWanted: (fault: Fault) => bool
 function sightGoals(trials: readonly Played[]): readonly (Goal & { readonly times: number })[] {
   const of = (figure: Fault['figure']) => outcomesFor(trials, (fault) => fault.figure === figure)
   const none = (what: string, outcomes: readonly StepOutcome[], ...keys: (keyof StepOutcome)[]) => {
-    const value = outcomes.flatMap((outcome) => keys.map((key) => outcome[key])).reduce((sum, one) => sum + one, 0)
+    const value = outcomes.flatMap((outcome) => keys.map((key) => outcome[key])).reduce((sum, count) => sum + count, 0)
     return { what, value, max: 0, unit: '', times: outcomes.length }
   }
   const repairs = outcomesFor(trials, ({ figure, drops }) => figure === undefined && drops !== undefined)

@@ -168,9 +168,9 @@ export class World {
   #writeConfiguration(site: number, fragile: readonly string[]): void {
     const { network, sites } = this
     const { tokens = false } = this.kind
-    const endpoint = (one: number) =>
-      tokens ? `{ address: ${network.address(one)}, checks: [${SITES[one]}] }` : network.address(one)
-    const pools = sites.map((one) => `${SITES[one]}: [${endpoint(one)}]`).join(', ')
+    const endpoint = (number: number) =>
+      tokens ? `{ address: ${network.address(number)}, checks: [${SITES[number]}] }` : network.address(number)
+    const pools = sites.map((number) => `${SITES[number]}: [${endpoint(number)}]`).join(', ')
     const services = sites.map((home) => {
       const order = sites.map((_, i) => SITES[(home + i) % sites.length])
       return `  ${SITES[home]}: { policy: { failover: [${order}] }, ${tokens ? '' : 'checks: [http], '}ttl: 1s, pools: { ${pools} } }`
@@ -178,14 +178,15 @@ export class World {
     const other = network.address(1)
     services.push(
       ...fragile.map(
-        (one, i) => `  f${i}: { policy: failover, checks: [http], ttl: 1s, pools: { ams: [${one}], ord: [${other}] } }`,
+        (address, i) =>
+          `  f${i}: { policy: failover, checks: [http], ttl: 1s, pools: { ams: [${address}], ord: [${other}] } }`,
       ),
     )
-    const steered = [...sites.map((one) => SITES[one]), ...fragile.map((_, i) => `f${i}`)]
+    const steered = [...sites.map((number) => SITES[number]), ...fragile.map((_, i) => `f${i}`)]
     const { intervalS, timeoutS, fall } = CHECK
     const check = `type: http, port: ${PORTS.origin}, interval: ${intervalS}s, timeout: ${timeoutS * 1000}ms, rise: 2, fall: ${fall}`
     const checks = tokens
-      ? sites.map((one) => `  ${SITES[one]}: { ${check}, auth: { token: ${SITES[one]}-token } }`)
+      ? sites.map((number) => `  ${SITES[number]}: { ${check}, auth: { token: ${SITES[number]}-token } }`)
       : [`  http: { ${check} }`]
     mkdirSync(this.#localDir(), { recursive: true })
     writeFileSync(

@@ -32,7 +32,7 @@ export interface Answer extends Client {
 /** A service has clients for IPv6 only if it has such an address. */
 export function listClients({ labels, endpoints }: Inventory): Client[] {
   return [...labels.keys()].flatMap((service) => {
-    const types = new Set(endpoints.filter((one) => one.service === service).map(({ type }) => type))
+    const types = new Set(endpoints.filter((endpoint) => endpoint.service === service).map(({ type }) => type))
     return [...types].flatMap((type) => Object.keys(SUBNETS).map((country) => ({ service, country, type })))
   })
 }
@@ -81,7 +81,7 @@ export function watchDepartures(
       const answers = await askAs(inventory, clients, at)
       for (const known of departures.values()) known.to ??= Date.now()
       for (const { service, endpoints } of answers)
-        if (endpoints.some((one) => one.pool === `${service}/${site}`)) departures.set(service, { from })
+        if (endpoints.some((endpoint) => endpoint.pool === `${service}/${site}`)) departures.set(service, { from })
     }
     return departures
   })()

@@ -88,7 +88,7 @@ async function ask(company: Company, service = 'all', country?: string): Promise
   if (service !== 'all' && !inventory.labels.has(service))
     throw new Error(`unknown service "${service}": expected all, or one of ${[...inventory.labels.keys()].join(', ')}`)
   const clients = listClients(inventory).filter(
-    (one) => ['all', one.service].includes(service) && [undefined, one.country].includes(country),
+    (client) => ['all', client.service].includes(service) && [undefined, client.country].includes(country),
   )
   if (clients.length === 0)
     throw new Error(`unknown country "${country}": expected one of ${Object.keys(SUBNETS).join(', ')}`)

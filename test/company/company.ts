@@ -60,7 +60,7 @@ export class Company {
     const certificate = { key: lab.on('internet').read('web.key'), cert: lab.on('internet').read('web.crt') }
     this.#applications = this.inventory.endpoints.map((endpoint) => new Application(endpoint, certificate, this.fleet))
     const installed = this.#applications.filter(({ endpoint }) => endpoint.address !== NEVER_INSTALLED)
-    await Promise.all(installed.map((one) => one.set('healthy')))
+    await Promise.all(installed.map((application) => application.set('healthy')))
     await lab.followNextSteps(SITES.map(({ server }) => server))
     await startUnbound(lab, { address: UNBOUND, zone: ZONE })
     await eventually(
@@ -88,7 +88,7 @@ export class Company {
   }
 
   async set(target: string, condition: Condition): Promise<void> {
-    await Promise.all(this.select(target).map((one) => one.set(condition)))
+    await Promise.all(this.select(target).map((application) => application.set(condition)))
   }
 
   /**
@@ -142,7 +142,7 @@ export class Company {
     for (const { name } of SITES) this.#fleet?.lost.add(name)
     const applications = this.#applications
     this.#applications = []
-    await Promise.all(applications.map((one) => one.set('stopped')))
+    await Promise.all(applications.map((application) => application.set('stopped')))
     // A poll that has begun must not open its connections in the network of the machine.
     await this.#fleet?.statuses()
     this.#leaveNetwork?.()
@@ -180,8 +180,8 @@ export class Company {
 const UNITS = 'redis-server@windrose windrose'
 
 function findSite(name: string): Site {
-  const site = SITES.find((one) => one.name === name)
+  const site = SITES.find((candidate) => candidate.name === name)
   if (site === undefined)
-    throw new Error(`unknown site "${name}": expected one of ${SITES.map((one) => one.name).join(', ')}`)
+    throw new Error(`unknown site "${name}": expected one of ${SITES.map((candidate) => candidate.name).join(', ')}`)
   return site
 }

@@ -33,7 +33,9 @@ export class FleetApi {
   /** The report of the first incident of a service at a site, as the server at the site `from` has it. */
   async report(from: string, service: string, site: string): Promise<IncidentReportBody | undefined> {
     const { call } = this.#clients.get(from)!
-    const id = (await call('GET /api/v1/incidents', { service })).incidents.findLast((one) => one.site === site)?.id
+    const id = (await call('GET /api/v1/incidents', { service })).incidents.findLast(
+      (incident) => incident.site === site,
+    )?.id
     return id === undefined ? undefined : call('GET /api/v1/incidents/{id}', { id })
   }
 
@@ -53,7 +55,7 @@ export class FleetApi {
     const look = async (): Promise<{ id: string; verdicts: string[] }> => {
       if (this.lost.has(site)) throw new Error(`${site} was lost before ${id} was seen ${wanted}`)
       const verdicts = (await this.statuses()).flatMap(({ endpoints }) => {
-        const found = endpoints?.find((one) => one.id === id)
+        const found = endpoints?.find((endpoint) => endpoint.id === id)
         if (found === undefined) return ['unknown']
         // While one place still votes against an endpoint, a late vote of another could take it down again.
         return [found.checks, ...(wanted === 'up' ? found.disagreeing.map(({ verdict }) => verdict) : [])]

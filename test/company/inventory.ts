@@ -118,19 +118,21 @@ export function readInventory(): Inventory {
   const { checks, services, zones } = joinTeams()
   return {
     labels: new Map(Object.entries<string>(zones[ZONE].steer).map(([label, service]) => [service, label])),
-    endpoints: Object.entries<WrittenService>(services).flatMap(([name, one]) => endpointsOf(name, one, checks)),
+    endpoints: Object.entries<WrittenService>(services).flatMap(([name, service]) =>
+      endpointsOf(name, service, checks),
+    ),
   }
 }
 
 function endpointsOf(service: string, written: WrittenService, known: Readonly<Record<string, Check>>): Endpoint[] {
-  const names = written.checks.map((one) => (typeof one === 'string' ? one : one.check))
+  const names = written.checks.map((check) => (typeof check === 'string' ? check : check.check))
   const checks = names.map((name) => ({ ...known[name]!, name }))
   return Object.entries(written.pools).flatMap(([site, content]) => {
     const pool = `${service}/${site}`
     const leased = LEASED[pool] ?? []
     const listed = Array.isArray(content) ? content : (content.endpoints ?? [])
-    return [...listed, ...leased].map((one): Endpoint => {
-      const address = typeof one === 'string' ? one : one.address
+    return [...listed, ...leased].map((entry): Endpoint => {
+      const address = typeof entry === 'string' ? entry : entry.address
       const type = address.includes(':') ? 'AAAA' : 'A'
       return {
         id: `${pool}/${address}`,

@@ -28,7 +28,7 @@ async function makePackages(): Promise<void> {
   const program = join(folder, 'next/dist/bundle')
   let fields = 0
   let versions = 0
-  for (const name of readdirSync(program).filter((one) => one.endsWith('.js'))) {
+  for (const name of readdirSync(program).filter((file) => file.endsWith('.js'))) {
     const text = readFileSync(join(program, name), 'utf8')
     const later = text
       .replace(/(publish(?:Part)?\((?:\w+,)?(\w+)(?:,\w+=!1)?\)\{[^;}]*?=JSON\.stringify\()\2\)/g, `$1$2,${ADD_FIELD})`)
@@ -89,7 +89,7 @@ test('the next version takes over under load, works in one fleet with this one, 
         () => statusOf(server),
         (status) => status.overrides.filter(({ reason }) => reason === version).length === 2,
       )
-      expect(known.map((one) => one.version).sort()).toEqual([VERSION, version].sort())
+      expect(known.map((member) => member.version).sort()).toEqual([VERSION, version].sort())
       expect(overrides).toHaveLength(version === NEXT ? 2 : 4)
     }
   }

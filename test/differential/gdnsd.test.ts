@@ -64,7 +64,9 @@ describe('a configuration of gdnsd, imported,', () => {
 
   test('an imported configuration has the scopes of a gdnsd with the same maps', async () => {
     const scopes = await altered.scopes(compared.map(({ probe }) => probe))
-    const wrong = compared.flatMap((one, i) => (one.our.scope === scopes[i] ? [] : [{ ...one, gdnsd: scopes[i] }]))
+    const wrong = compared.flatMap((comparison, i) =>
+      comparison.our.scope === scopes[i] ? [] : [{ ...comparison, gdnsd: scopes[i] }],
+    )
     expect(wrong.slice(0, 10)).toEqual([])
   })
 

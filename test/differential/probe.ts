@@ -26,8 +26,8 @@ export interface Compared {
   readonly our: Answer
 }
 
-export function isSameAnswer(one: Answer, other: Answer): boolean {
-  return one.rcode === other.rcode && one.addresses === other.addresses
+export function isSameAnswer(first: Answer, other: Answer): boolean {
+  return first.rcode === other.rcode && first.addresses === other.addresses
 }
 
 /** Asks all questions and returns the answers in order. Throws if one is lost. */

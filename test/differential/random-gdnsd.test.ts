@@ -1,4 +1,4 @@
-import { type Finding, importFrom, isLoss } from '@windrose/importers'
+import { type ImportFinding, importFrom, isLoss } from '@windrose/importers'
 import { startGdnsd } from '../support/gdnsd.ts'
 import { seededRandom } from '../support/mutations.ts'
 import { UdpClient } from '../support/udp-client.ts'
@@ -65,7 +65,7 @@ function isPublic(subnet: string): boolean {
 }
 
 /** The resources in findings, and those that answer with them. */
-function explainedBy(findings: readonly Finding[], config: string): Set<string> {
+function explainedBy(findings: readonly ImportFinding[], config: string): Set<string> {
   const explained = new Set(findings.map(({ message }) => /^\w+/.exec(message)![0]))
   for (const name of explained) {
     for (const [, other] of config.matchAll(new RegExp(`^(\\w+) => .*!${name}\\b`, 'gm'))) explained.add(other!)

@@ -38,11 +38,11 @@ export function randomGdnsd(seed: number, count: number, isDown: (address: strin
   const threshold = (): string => oneOf(['', `up_thresh => ${oneOf([0.1, 0.34, 0.5, 0.7, 1])},`])
   const weighted = (): string => {
     const weight = below(20) + 1
-    const even = several().map((one) => `[${one}, ${weight}]`)
+    const even = several().map((host) => `[${host}, ${weight}]`)
     return oneOf([
-      () => labelled(several().map((one) => `[${one}, ${below(90) + 1}]`)),
+      () => labelled(several().map((host) => `[${host}, ${below(90) + 1}]`)),
       () => `multi => true, ${labelled(even)}`,
-      () => labelled([even, several().map((one) => `[${one}, 7]`)].map((group) => `{ ${labelled(group)} }`)),
+      () => labelled([even, several().map((host) => `[${host}, 7]`)].map((group) => `{ ${labelled(group)} }`)),
       () => `multi => true, g => { ${labelled(even)} }, h => { x => [${address()}, ${weight * even.length}] }`,
     ])()
   }
@@ -113,7 +113,7 @@ plugins => {
         'a client with only a known country is located in the middle of it',
         'all clients in a /24 or /56 have the same location',
       ]),
-      'state/extfile/states': addresses.map((one) => `${one} => ${isDown(one) ? 'DOWN' : 'UP'}\n`).join(''),
+      'state/extfile/states': addresses.map((host) => `${host} => ${isDown(host) ? 'DOWN' : 'UP'}\n`).join(''),
       'zones/example.com': `@ SOA ns1 hostmaster 1 7200 1800 86400 60\n@ NS ns1\nns1 A 192.0.2.53\n${zone}`,
     },
   }

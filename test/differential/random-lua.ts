@@ -25,10 +25,10 @@ export function randomLua(random: () => number): Code<Shares> {
     return { lua, of: () => new Map(answers.map(([answer, weight]) => [answer, weight / sum])) }
   }
   const answer = (): Code<Shares> => {
-    const one = address()
+    const first = address()
     const addresses = several()
     return oneOf([
-      () => fixed(`'${one}'`, [[one, 1]]),
+      () => fixed(`'${first}'`, [[first, 1]]),
       () => fixed(quoted(addresses), [[addresses.toSorted().join(' '), 1]]),
       () =>
         fixed(
@@ -58,18 +58,18 @@ export function randomLua(random: () => number): Code<Shares> {
       { lua: "netmask({'10.0.0.0/8'})", of: (client) => client.address.startsWith('10.') },
     ]
     if (depth === 0 || random() < 0.6) return oneOf(simple)
-    const one = condition(depth - 1)
+    const first = condition(depth - 1)
     const other = condition(depth - 1)
     return oneOf([
-      { lua: `(${one.lua} and ${other.lua})`, of: (client) => one.of(client) && other.of(client) },
-      { lua: `(${one.lua} or ${other.lua})`, of: (client) => one.of(client) || other.of(client) },
-      { lua: `not (${one.lua})`, of: (client) => !one.of(client) },
+      { lua: `(${first.lua} and ${other.lua})`, of: (client) => first.of(client) && other.of(client) },
+      { lua: `(${first.lua} or ${other.lua})`, of: (client) => first.of(client) || other.of(client) },
+      { lua: `not (${first.lua})`, of: (client) => !first.of(client) },
     ])
   }
   const block = (depth: number): Code<Shares> => {
     const last = answer()
     if (depth === 0) return { lua: `return ${last.lua}`, of: last.of }
-    const one = condition(2)
+    const first = condition(2)
     const other = condition(1)
     const choice = block(depth - 1)
     const more = answer()
@@ -78,8 +78,8 @@ export function randomLua(random: () => number): Code<Shares> {
       `pool = ${more.lua} else pool = ${last.lua} end return pool`,
     ])
     return {
-      lua: `local pool if ${one.lua} then ${choice.lua} elseif ${other.lua} then ${rest}`,
-      of: (client) => (one.of(client) ? choice.of(client) : other.of(client) ? more.of(client) : last.of(client)),
+      lua: `local pool if ${first.lua} then ${choice.lua} elseif ${other.lua} then ${rest}`,
+      of: (client) => (first.of(client) ? choice.of(client) : other.of(client) ? more.of(client) : last.of(client)),
     }
   }
   if (random() < 0.3) {

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { type Database, locate, openDatabase } from '@windrose/geo'
-import { type Finding, importFrom, isLoss } from '@windrose/importers'
+import { type ImportFinding, importFrom, isLoss } from '@windrose/importers'
 import { readPrefix } from '@windrose/ip'
 import { seededRandom } from '../support/mutations.ts'
 import { composeClientsDatabase } from './clients-database.ts'
@@ -84,7 +84,7 @@ function format(shares: Shares): string {
 }
 
 /** The names in findings, and those that are aliases of them. */
-function explainedBy(findings: readonly Finding[], sets: readonly RecordSet[]): Set<string> {
+function explainedBy(findings: readonly ImportFinding[], sets: readonly RecordSet[]): Set<string> {
   const explained = new Set(findings.map(({ message }) => `${/^[\w.]+/.exec(message)![0]}.`))
   for (const name of explained) for (const set of sets) if (set.AliasTarget?.DNSName === name) explained.add(set.Name)
   return explained

@@ -1,6 +1,6 @@
 import { readTsigKey } from '@windrose/config'
 import { Algorithm, type Name, readName } from '@windrose/dns'
-import { makeZoneKey, printZoneKey, readZoneKey } from '../../packages/dnssec/src/zone-key.ts'
+import { makeZoneKey, readZoneKey, toKeyFileTexts } from '../../packages/dnssec/src/zone-key.ts'
 import { signingOf } from '../../packages/dnssec/src/zone-signing.ts'
 import { mutated, seededRandom } from '../support/mutations.ts'
 
@@ -14,7 +14,7 @@ test.each([Algorithm.ECDSAP256SHA256, Algorithm.ED25519])(
     const random = seededRandom(SEED)
     const apex = readName('example.') as Name
     const key = makeZoneKey(apex, algorithm, { Created: 1, Publish: 1, Activate: 1 })
-    const { publicText, privateText } = printZoneKey(key)
+    const { publicText, privateText } = toKeyFileTexts(key)
     for (let i = 0; i < INPUTS; i++) {
       const texts =
         i % 2 === 0 ? [mutated(publicText, random), privateText] : [publicText, mutated(privateText, random)]

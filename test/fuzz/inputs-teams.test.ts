@@ -78,18 +78,22 @@ function responsesOf(compiled) {
 /** Written without the product's own rule. An escaped dot does not end a label. */
 const isBelow = (name, above) => name.replaceAll(/\\./g, '_').endsWith(`.${above}`)
 const isGranted = ({ names }, name) =>
-  names.some((one) =>
-    one.startsWith('*.') ? isBelow(name.toLowerCase(), `${one.slice(2)}.`) : name.toLowerCase() === `${one}.`,
+  names.some((granted) =>
+    granted.startsWith('*.')
+      ? isBelow(name.toLowerCase(), `${granted.slice(2)}.`)
+      : name.toLowerCase() === `${granted}.`,
   )
 
 /** What a response says about names outside a grant. If another owner's CNAME leads into the grant, the rest is the team's. */
 function outsideOf(grant, response) {
   const { rcode, answers, authorities, additionals, edns } = parseMessage(response)
   const print = (records) =>
-    records.flatMap((one) => (one.rtype === Rtype.RRSIG ? `RRSIG of ${formatName(one.owner)}` : formatRr(one)))
+    records.flatMap((record) =>
+      record.rtype === Rtype.RRSIG ? `RRSIG of ${formatName(record.owner)}` : formatRr(record),
+    )
   const isOutside = ({ owner }) => !isGranted(grant, formatName(owner))
   const entry = answers.findIndex(
-    (one) => one.rtype === Rtype.CNAME && isGranted(grant, formatRr(one).split(/\s/).at(-1)),
+    (record) => record.rtype === Rtype.CNAME && isGranted(grant, formatRr(record).split(/\s/).at(-1)),
   )
   if (entry >= 0) return { rcode: 'any', answers: print(answers.slice(0, entry + 1)) }
   // The addresses of the names that MX and SRV records lead to are optional (RFC 2181 section 9).
@@ -110,8 +114,8 @@ function assertSameOutside(grant, before, after, isSender) {
   for (const [i, { name, text }] of QUESTIONS.entries()) {
     if (before[i].equals(after[i]) || isGranted(grant, name)) continue
     const [was, is] = [before[i], after[i]].map((response) => outsideOf(grant, response))
-    const isAbove = (above) => grant.names.some((one) => isBelow(`${one}.`, above))
-    const isBelowOwn = grant.names.some((one) => isBelow(name, `${one}.`))
+    const isAbove = (above) => grant.names.some((granted) => isBelow(`${granted}.`, above))
+    const isBelowOwn = grant.names.some((granted) => isBelow(name, `${granted}.`))
     const parent = name.slice(name.indexOf('.') + 1)
     const isHidden = isBelowOwn || (!isSender && (isAbove(name) || (parent !== fullName('@') && isAbove(parent))))
     const hadNothing = was.answers.length === 0
@@ -169,7 +173,7 @@ test(
           assert.ok(errors.length > 0, after.refusal)
           // A name that two teams use is an error in the files of both.
           for (const { position, message, ...rest } of errors.filter(
-            (one) => !one.message.endsWith('team shop has one with this name'),
+            (error) => !error.message.endsWith('team shop has one with this name'),
           )) {
             assert.ok(position.file.startsWith('team:shop/'), `${position.file}: ${message}`)
             assert.ok(!JSON.stringify([message, rest]).includes(PRIVATE), message)

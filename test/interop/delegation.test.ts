@@ -6,7 +6,7 @@ import { type Name, readName } from '@windrose/dns'
 import { realDnsClient } from '@windrose/dns-client'
 import { realClock, realMachine, Value } from '@windrose/system'
 import { checkServed } from '../../packages/cli/src/check/check-live.ts'
-import { checkDelegation, resolversOf } from '../../packages/monitoring/src/delegation/check-delegation.ts'
+import { checkDelegation, createResolvers } from '../../packages/monitoring/src/delegation/check-delegation.ts'
 import { startDelegation } from '../../packages/monitoring/src/delegation/delegation.ts'
 import { isFoundAtParent } from '../../packages/monitoring/src/delegation/find-zone.ts'
 import { compileEverything } from '../../packages/snapshot/src/compile/compile-everything.ts'
@@ -138,7 +138,7 @@ stub-zone:
 })
 
 afterAll(async () => {
-  for (const one of running) await one.stop()
+  for (const program of running) await program.stop()
   proxy.close()
   await server.stop()
   rmSync(folder, { recursive: true, force: true })
@@ -292,7 +292,7 @@ test('a server with server.check_delegation lists wrong delegations as problems'
 test('unbound finds a delegated zone at its parent, but not one that it resolves only through a stub zone', async () => {
   expect((await dig(RESOLVER, port, 'nowhere.example', 'NS', '+recurse')).answer).toHaveLength(2)
   const found = ['example.', 'nowhere.example.', 'absent.example.'].map((apex) =>
-    isFoundAtParent(readName(apex) as Name, resolversOf(surroundings)),
+    isFoundAtParent(readName(apex) as Name, createResolvers(surroundings)),
   )
   expect(await Promise.all(found)).toEqual([true, false, false])
 })

@@ -173,7 +173,7 @@ test.each([
   const { answers, authorities } = await ask(cut, Rtype.DS)
   const validated = [...answers, ...authorities].map(formatRecord)
   for (const name of [cut, `ns.${cut}`]) {
-    for (const type of TYPES.filter((one) => name !== cut || one !== Rtype.DS)) {
+    for (const type of TYPES.filter((candidate) => name !== cut || candidate !== Rtype.DS)) {
       const proof = (await ask(name, type)).authorities.filter(({ rtype }) => rtype !== Rtype.NS)
       expect([type, ...proof.map(({ rtype }) => rtype)]).toEqual([type, proofType, Rtype.RRSIG])
       expect(validated).toEqual(expect.arrayContaining(proof.map(formatRecord)))

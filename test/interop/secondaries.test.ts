@@ -141,7 +141,7 @@ beforeAll(async () => {
   await expectValid(exported)
 })
 afterAll(async () => {
-  await Promise.all([server?.stop(), ...Object.values(running).map((one) => one.stop())])
+  await Promise.all([server?.stop(), ...Object.values(running).map((secondary) => secondary.stop())])
   rmSync(folder, { recursive: true, force: true })
 })
 

@@ -155,7 +155,7 @@ const hasProblem = (text: string) =>
 const become = (address: string) =>
   eventually(
     () => Promise.all(NAMES.map(changed)),
-    (found) => found.every((one) => one === address),
+    (found) => found.every((answer) => answer === address),
   ).catch((error) => {
     const outputs = [...Object.values(running), server.running].map(({ output }) => output.slice(-3000))
     throw new Error(`${error.message}\n${outputs.join('\n')}`)

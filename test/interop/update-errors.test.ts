@@ -13,7 +13,7 @@ health: { control: [] }
 services: { web: { policy: failover, pools: { fra: [] } } }
 zones: { gslb.example: { records: zone, steer: { www: web }, updates: [{ tsig: fra.key, site: fra }] } }
 `
-const keyOf = (algorithm = 'hmac-sha256', secret = 'secret of fra') => `${algorithm}:fra:${btoa(secret)}`
+const tsigArgument = (algorithm = 'hmac-sha256', secret = 'secret of fra') => `${algorithm}:fra:${btoa(secret)}`
 let server: TestServer
 let bind: Running
 let bindPort: number
@@ -54,7 +54,7 @@ async function update(port: number, lines: string, key: string) {
   )
   const nsupdate = new Running('nsupdate', ['-v', '-y', key, 'lines'], { cwd: server.folder })
   await nsupdate.closed
-  const { answer } = await dig('127.0.0.1', port, '-y', keyOf(), 'www.gslb.example')
+  const { answer } = await dig('127.0.0.1', port, '-y', tsigArgument(), 'www.gslb.example')
   return { printed: nsupdate.output || 'NOERROR', records: answer.toSorted() }
 }
 
@@ -72,14 +72,14 @@ test.each([
   ['delete www.other.example. A', 'NOTZONE'],
   ['zone other.example.;delete www.~ A', 'NOTAUTH'],
 ])('%j has the same result as in BIND: %s', async (lines, rcode) => {
-  const ours = await update(server.port, lines, keyOf())
-  expect(ours).toEqual(await update(bindPort, lines, keyOf()))
+  const ours = await update(server.port, lines, tsigArgument())
+  expect(ours).toEqual(await update(bindPort, lines, tsigArgument()))
   expect(ours.printed).toContain(rcode)
 })
 
 test.each([
-  ['BADTRUNC', keyOf('hmac-sha256-128')],
-  ['BADSIG', keyOf('hmac-sha256-128', 'another secret')],
+  ['BADTRUNC', tsigArgument('hmac-sha256-128')],
+  ['BADSIG', tsigArgument('hmac-sha256-128', 'another secret')],
 ])('a truncated signature gets %s, as from BIND', async (error, key) => {
   const ours = await update(server.port, 'delete www.~', key)
   expect(ours).toEqual(await update(bindPort, 'delete www.~', key))
@@ -88,5 +88,7 @@ test.each([
 
 test('a signature of less than half its length gets FORMERR, as from BIND', async () => {
   for (const port of [server.port, bindPort])
-    expect((await update(port, 'delete www.~', keyOf('hmac-sha256-80'))).printed).toContain('update failed: FORMERR')
+    expect((await update(port, 'delete www.~', tsigArgument('hmac-sha256-80'))).printed).toContain(
+      'update failed: FORMERR',
+    )
 })

@@ -15,7 +15,7 @@ testHowTo('canary', async (lab, page) => {
     operator.write('names', `${names.join('\n')}\n`)
     const records = await operator.run(`dig @${resolver} +noall +answer +tries=5 -f names`)
     const first = new Map(
-      [...records.matchAll(/^(\S+)\s.*\sA\s+(\S+)$/gm)].reverse().map(([, name, one]) => [name, one]),
+      [...records.matchAll(/^(\S+)\s.*\sA\s+(\S+)$/gm)].reverse().map(([, name, address]) => [name, address]),
     )
     expect(first.size).toBe(QUERIES)
     return [...first.values()].filter((address) => address === '192.0.2.20').length / QUERIES

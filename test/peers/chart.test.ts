@@ -177,7 +177,10 @@ test('before an upgrade, a restricted pod checks the new files with the variable
   const [files, job] = (await dryRun(await hooks(ALL))).items
   const { metadata, spec } = await podOf(job)
   const servers = await apply(ALL)
-  expect([files, job].map((one) => one.metadata.annotations['helm.sh/hook'])).toEqual(['pre-upgrade', 'pre-upgrade'])
+  expect([files, job].map((manifest) => manifest.metadata.annotations['helm.sh/hook'])).toEqual([
+    'pre-upgrade',
+    'pre-upgrade',
+  ])
   expect(files.data).toEqual(servers.files)
   expect(metadata.labels['app.kubernetes.io/name']).toBe('windrose-check')
   const { image, env, envFrom, volumeMounts } = servers.pod.spec.containers[0]

@@ -25,7 +25,7 @@ const poolsOf = ({ endpoints, result }: Answer): string =>
 
 /** In this company, every pool with two machines or more has enough endpoints up while one restarts. */
 function keepsEnough(pool: string): boolean {
-  return inventory.endpoints.filter((one) => one.pool === pool && one.type === 'A').length >= 2
+  return inventory.endpoints.filter((endpoint) => endpoint.pool === pool && endpoint.type === 'A').length >= 2
 }
 
 /** The wiki runs only there, and a fence keeps the European clients of payments there. */
@@ -44,7 +44,9 @@ describeAsRoot('the company', () => {
     addresses.length > 0 && addresses.every((address) => company.conditionAt(address) === 'healthy')
 
   const findUnserved = async (some: readonly Client[], at?: string): Promise<string[]> =>
-    (await askAs(inventory, some, at)).filter((one) => !isLiving(one)).map((one) => `${nameOf(one)}: ${poolsOf(one)}`)
+    (await askAs(inventory, some, at))
+      .filter((answer) => !isLiving(answer))
+      .map((answer) => `${nameOf(answer)}: ${poolsOf(answer)}`)
 
   const untilServed = (some: readonly Client[], at?: string) =>
     eventually(
@@ -75,9 +77,11 @@ describeAsRoot('the company', () => {
   })
 
   test('every client begins with living addresses, and two servers choose the same sites', async () => {
-    expect(usual.filter((one) => !isLiving(one)).map(nameOf)).toEqual([])
+    expect(usual.filter((answer) => !isLiving(answer)).map(nameOf)).toEqual([])
     const format = (answers: Answer[]): string[] =>
-      answers.filter(({ service }) => !SPREAD.includes(service)).map((one) => `${nameOf(one)}: ${poolsOf(one)}`)
+      answers
+        .filter(({ service }) => !SPREAD.includes(service))
+        .map((answer) => `${nameOf(answer)}: ${poolsOf(answer)}`)
     expect(format(usual)).toEqual(
       expect.arrayContaining(['web DE A: web/fra', 'web US AAAA: web/iad', 'web JP A: web/sin']),
     )
@@ -87,7 +91,7 @@ describeAsRoot('the company', () => {
   test(
     'three deploys of every service move no client whose pool keeps enough endpoints up',
     async () => {
-      const watched = usual.filter((one) => !SPREAD.includes(one.service) && keepsEnough(poolsOf(one)))
+      const watched = usual.filter((answer) => !SPREAD.includes(answer.service) && keepsEnough(poolsOf(answer)))
       expect(watched.length).toBeGreaterThan(clients.length / 2)
       const pools = new Set(company.select('all').map(({ endpoint }) => endpoint.pool))
       const deployed = Promise.all(
@@ -119,7 +123,7 @@ describeAsRoot('the company', () => {
   test(
     'after Frankfurt has burnt, every client who can have a living address has one',
     async () => {
-      const lucky = clients.filter((one) => !needsFrankfurt(one))
+      const lucky = clients.filter((client) => !needsFrankfurt(client))
       const watched = lucky.filter(({ service }) => !SPREAD.includes(service) && keepsEnough(`${service}/fra`))
       stopWatching = watchDepartures(inventory, watched, 'fra', SITES[1]!.ipv4)
       const from = Date.now()
@@ -195,7 +199,7 @@ describeAsRoot('the company', () => {
       const findWrong = async (server: string): Promise<string[]> => {
         const report = await company.fleet.report(server, 'web', 'fra').catch(() => undefined)
         return departures.flatMap(([service, seen]) => {
-          const outages = report?.services.find((one) => one.service === service)?.outages ?? []
+          const outages = report?.services.find((affected) => affected.service === service)?.outages ?? []
           const isRight = outages.some(
             ({ began, left, ended }) => ended && left && meets(began, fire) && meets(left, seen),
           )

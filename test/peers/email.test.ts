@@ -41,7 +41,7 @@ function send(url, { to = 'oncall@example.com', password = LOGIN.password, trust
     link: 'https://ns1/#now',
     incident: { id: 'fra-1' },
   }
-  return sendNotice(target, EMAIL.print(message, { messageId: 'fra-1' })[0])
+  return sendNotice(target, EMAIL.compose(message, { messageId: 'fra-1' })[0])
 }
 
 test.each([

@@ -90,8 +90,8 @@ describeAsRoot('on two VPS, of which one has lost its address to its provider, "
     await client.run('touch over; wait')
     const answers = client.read('answers').trim().split('\n')
     expect(answers.length).toBeGreaterThan(100)
-    expect(answers.filter((one) => !/^[\d.]+$/.test(one))).toEqual([])
-    expect(subjects().filter((one) => one.startsWith('[windrose page]'))).toHaveLength(1)
+    expect(answers.filter((answer) => !/^[\d.]+$/.test(answer))).toEqual([])
+    expect(subjects().filter((subject) => subject.startsWith('[windrose page]'))).toHaveLength(1)
   }, 900_000)
 
   test('moves its IPv6 address later, with the files of ssh still as they were', async () => {

@@ -342,7 +342,7 @@ test('the service account has exactly the rights that the controller uses, and w
   }
   const watched = [
     ...['gateways', 'listenersets', 'httproutes', 'grpcroutes', 'tlsroutes', 'tcproutes', 'udproutes'].map(
-      (one) => `${one}.gateway.networking.k8s.io`,
+      (resource) => `${resource}.gateway.networking.k8s.io`,
     ),
     ...['endpointslices.discovery.k8s.io', 'ingresses.networking.k8s.io', 'services'],
   ]

@@ -175,13 +175,14 @@ async function untilAllVote(notUpgraded: number): Promise<void> {
         const { servers, agents } = await statusOf(server)
         return [...servers, ...agents].flatMap(({ state, commit }) => (state === 'voting' ? `${commit}` : []))
       },
-      (commits) => commits.length === 3 && commits.filter((one) => one.startsWith(LAST_RELEASE)).length === notUpgraded,
+      (commits) =>
+        commits.length === 3 && commits.filter((commit) => commit.startsWith(LAST_RELEASE)).length === notUpgraded,
     )
     for (const service of ['front', 'db', 'cache', 'drained', 'failed']) {
       await eventually(
         async () => (await get(server, `services/${service}`)).endpoints,
         (endpoints) =>
-          endpoints.every(({ verdict, seen }) => seen.filter((one) => one.verdict === verdict).length === 3),
+          endpoints.every(({ verdict, seen }) => seen.filter((vantage) => vantage.verdict === verdict).length === 3),
       )
     }
     for (const service of [...CUT_OFF, ...NEIGHBOURS]) {
@@ -195,8 +196,8 @@ async function untilAllVote(notUpgraded: number): Promise<void> {
 }
 
 async function observe(): Promise<typeof before> {
-  const overrides = await Promise.all(servers.map(async (one) => (await statusOf(one)).overrides))
-  const transitions = await Promise.all(servers.map(async (one) => (await get(one, 'transitions')).transitions))
+  const overrides = await Promise.all(servers.map(async (member) => (await statusOf(member)).overrides))
+  const transitions = await Promise.all(servers.map(async (member) => (await get(member, 'transitions')).transitions))
   return {
     pages: pager.pages.length,
     overrides: overrides.flat().flatMap(({ id, target }) => (target.startsWith('free') ? [] : id)),

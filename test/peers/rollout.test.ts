@@ -49,14 +49,14 @@ ${fleet.health(vantage)}
     })
     await origin.open()
     servers = await Promise.all(
-      VANTAGES.map((one) => startServer({ 'windrose.yaml': ownFile(one), zone: zone('own') })),
+      VANTAGES.map((vantage) => startServer({ 'windrose.yaml': ownFile(vantage), zone: zone('own') })),
     )
     ;[ams, ord, sin] = servers
     await allServe('own')
   })
 
   afterAll(async () => {
-    await Promise.all([...servers, fleet].map((one) => one.stop()))
+    await Promise.all([...servers, fleet].map((running) => running.stop()))
     await origin.close()
   })
 

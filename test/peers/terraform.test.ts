@@ -66,39 +66,39 @@ const untilRead = ({ port }: TestServer, wanted: string[]) =>
   )
 
 test('Terraform creates, changes, imports and destroys endpoints, and any server then gives it an empty plan', async () => {
-  const [one, other] = servers
-  await untilRead(one, [])
+  const [first, other] = servers
+  await untilRead(first, [])
   want(['192.0.2.12'], 'ttl = 120')
-  await tofu(one, 'init', `-plugin-dir=${PLUGINS}`)
-  await tofu(one, 'apply', '-auto-approve')
+  await tofu(first, 'init', `-plugin-dir=${PLUGINS}`)
+  await tofu(first, 'apply', '-auto-approve')
   await untilRead(other, ['192.0.2.12'])
   expect(await tofu(other, 'plan')).toContain('No changes')
 
   const many = Array.from({ length: 100 }, (_, i) => `192.0.2.${100 + i}`)
   want(many, 'ttl = 120')
-  expect(await tofu(one, 'apply', '-auto-approve')).toContain('0 added, 1 changed, 0 destroyed')
-  expect((await one.verb('endpoint', 'list')).output.match(/192\.0\.2\.\d+/g)).toEqual(many)
-  await one.halt('SIGKILL')
-  await one.start()
-  await untilRead(one, many)
-  await tofu(one, 'state', 'rm', 'dns_a_record_set.www')
-  await tofu(one, 'import', 'dns_a_record_set.www', 'www.gslb.example.com.')
-  expect(await tofu(one, 'plan')).toContain('No changes')
+  expect(await tofu(first, 'apply', '-auto-approve')).toContain('0 added, 1 changed, 0 destroyed')
+  expect((await first.verb('endpoint', 'list')).output.match(/192\.0\.2\.\d+/g)).toEqual(many)
+  await first.halt('SIGKILL')
+  await first.start()
+  await untilRead(first, many)
+  await tofu(first, 'state', 'rm', 'dns_a_record_set.www')
+  await tofu(first, 'import', 'dns_a_record_set.www', 'www.gslb.example.com.')
+  expect(await tofu(first, 'plan')).toContain('No changes')
 
   await untilRead(other, many)
   want(['192.0.2.13'])
   await tofu(other, 'apply', '-auto-approve')
   expect(await tofu(other, 'plan')).toContain('No changes')
   await tofu(other, 'destroy', '-auto-approve')
-  await untilRead(one, [])
+  await untilRead(first, [])
 })
 
 test('Terraform creates hosts of a template on all servers, changes their TTL, and removes them', async () => {
-  const [one, other] = servers
+  const [first, other] = servers
   const wantHosts = (ttl: number) => {
     want([`192.0.2.1\${count.index}`], `count = 3\nttl = ${ttl}`)
-    const file = join(one.folder, 'tofu/main.tf')
-    one.write('tofu/main.tf', readFileSync(file, 'utf8').replace('= "www"', `= "h\${count.index}.apps"`))
+    const file = join(first.folder, 'tofu/main.tf')
+    first.write('tofu/main.tf', readFileSync(file, 'utf8').replace('= "www"', `= "h\${count.index}.apps"`))
   }
   const untilAll = async (isRight: (dug: Dug, host: number) => boolean) => {
     for (const { port } of servers)
@@ -109,15 +109,15 @@ test('Terraform creates hosts of a template on all servers, changes their TTL, a
         )
   }
   wantHosts(60)
-  await tofu(one, 'init', `-plugin-dir=${PLUGINS}`)
-  expect(await tofu(one, 'apply', '-auto-approve')).toContain('3 added')
-  expect(await tofu(one, 'plan')).toContain('No changes')
+  await tofu(first, 'init', `-plugin-dir=${PLUGINS}`)
+  expect(await tofu(first, 'apply', '-auto-approve')).toContain('3 added')
+  expect(await tofu(first, 'plan')).toContain('No changes')
   await untilAll((dug, host) => addresses(dug).join() === `192.0.2.1${host}`)
   expect(await tofu(other, 'plan')).toContain('No changes')
 
   wantHosts(120)
-  expect(await tofu(one, 'apply', '-auto-approve')).toContain('3 added, 0 changed, 3 destroyed')
-  expect(await tofu(one, 'plan')).toContain('No changes')
-  await tofu(one, 'destroy', '-auto-approve')
+  expect(await tofu(first, 'apply', '-auto-approve')).toContain('3 added, 0 changed, 3 destroyed')
+  expect(await tofu(first, 'plan')).toContain('No changes')
+  await tofu(first, 'destroy', '-auto-approve')
   await untilAll(({ status }) => status === 'NXDOMAIN')
 })

@@ -61,10 +61,10 @@ function drawGuarantees({ settings, draw }) {
   return [...fences, ...survivals, ...[1, 2].map((survives) => ({ ...subject(), survives }))]
 }
 
-function isTighter(one, other) {
-  if (['clients', 'service', 'lost'].some((key) => one[key] !== other[key])) return false
-  if (one.within && other.within) return DISTANCES.indexOf(one.within) < DISTANCES.indexOf(other.within)
-  const few = one.served_by
+function isTighter(first, other) {
+  if (['clients', 'service', 'lost'].some((key) => first[key] !== other[key])) return false
+  if (first.within && other.within) return DISTANCES.indexOf(first.within) < DISTANCES.indexOf(other.within)
+  const few = first.served_by
   const many = other.served_by
   return few && many && few.length < many.length && few.every((site) => many.includes(site))
 }
@@ -176,7 +176,7 @@ function judgeCopies(fleet, proofs) {
   const { settings } = fleet
   for (const { name, service } of namesOf(settings)) {
     const copy = fleet.copyOf(name) ?? []
-    for (const proof of proofs.filter((one) => !isAssumed(one, /secondar/))) {
+    for (const proof of proofs.filter((candidate) => !isAssumed(candidate, /secondar/))) {
       const { guarantee } = proof
       const isWrong = (network, address) =>
         guarantee.survives > 0 || isForbidden(settings, guarantee, network, siteOf(address))
@@ -207,10 +207,10 @@ async function seeCounterexamples(fleet, proofs) {
     const isSeen = (client) =>
       site === null
         ? client.answers[family].some(
-            (addresses) => addresses.length === 0 || !addresses.every((one) => fleet.lives(one)),
+            (addresses) => addresses.length === 0 || !addresses.every((address) => fleet.lives(address)),
           )
         : isForbidden(settings, guarantee, network, site) &&
-          client.answers[family].flat().some((one) => siteOf(one) === site)
+          client.answers[family].flat().some((address) => siteOf(address) === site)
     // A template has no name until a source brings a host.
     const names = namesOf(settings)
       .filter((name) => name.service === service)
@@ -221,7 +221,9 @@ async function seeCounterexamples(fleet, proofs) {
     if (names.length === 0 || isOnWire()) continue
     // An endpoint without a check is down only if an operator says so.
     const { endpoints } = await fleet.status()
-    const unnoticed = down.filter((lost) => endpoints.some((one) => one.site === lost && one.verdict === 'up'))
+    const unnoticed = down.filter((lost) =>
+      endpoints.some((endpoint) => endpoint.site === lost && endpoint.verdict === 'up'),
+    )
     for (const lost of unnoticed) await fleet.override(lost, 'down')
     await fleet.wait(2000)
     if (!isOnWire()) throw new Error(`${formatProof(proof)}, but ${formatClient(ask(100)[0])}`)

@@ -36,7 +36,7 @@ export async function judgeLoad(trial) {
     const fullness = ({ proof, loss }) => fullestOf(settings, loss.shares.get(nameOf(proof)), proof.guarantee.load)
     const cases = greatest.flatMap((proof) => losses.map((loss) => ({ proof, loss })))
     // Without a site that is too full at first, nothing spills.
-    const [worst] = draw.some(cases, cases.length).filter((one) => fullness(one) > 1)
+    const [worst] = draw.some(cases, cases.length).filter((candidate) => fullness(candidate) > 1)
     if (worst !== undefined) await judgeProven(fleet, worst.proof, nameOf(worst.proof), worst.loss.site)
   })
 }

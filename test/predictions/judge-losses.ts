@@ -108,7 +108,7 @@ async function beginTrouble(fleet, names) {
 async function askPredictions(fleet, site) {
   const { losses, endpoints } = await fleet.status()
   // An override takes every endpoint of the site's pools, also a name whose addresses are at other sites.
-  const isCautious = endpoints.some((one) => one.site === site && one.target.endsWith(`${ZONE}.`))
+  const isCautious = endpoints.some((endpoint) => endpoint.site === site && endpoint.target.endsWith(`${ZONE}.`))
   const { missing = [], unknown = '' } = losses.find(({ of }) => of === site) ?? {}
   const { refusals = [], warnings = [] } =
     (await fleet.request('POST', 'drills', { site, for: '1m', dryRun: true })) ?? {}

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { planHeadline } from '@windrose/cli/plan/plan-headline'
 import { POPULATIONS } from '@windrose/geo'
-import { Draw } from '@windrose/simulator/draw'
+import { RandomStream } from '@windrose/simulator/random-stream'
 import { CLOCK } from '@windrose/what-if/clock'
 import { runPlan } from '@windrose/what-if/plan/run-plan'
 import { drawKey, KEYS, RandomConfigurations, seedsOf } from './random-configurations.ts'
@@ -27,7 +27,7 @@ const SOURCE_KEYS = KEYS.filter((key) => key.includes('.sources.'))
 test.each(seedsOf(SEEDS))(
   'a plan names each changed key, and moves clients as the name server does: seed %i',
   async (seed) => {
-    const draw = new Draw(`plan ${seed}`)
+    const draw = new RandomStream(`plan ${seed}`)
     let settings = await configurations.draw(draw, START_KEYS)
     if (seed % 2 === 0)
       settings = (await configurations.change(draw, settings, draw.pick(SOURCE_KEYS)))?.settings ?? settings
@@ -98,7 +98,7 @@ function answersDiffer(...sides) {
   return [NO_LOSS, ...LOSSES].some((isLost) => {
     const dryRuns = sides.map((side) => stateUnder(side, isLost).dryRun)
     const differ = (...question) =>
-      new Set(dryRuns.map((one) => JSON.stringify(ask(one, ...question, FAR_RESOLVER)))).size > 1
+      new Set(dryRuns.map((dryRun) => JSON.stringify(ask(dryRun, ...question, FAR_RESOLVER)))).size > 1
     const differsFor = (label) => SUBNETS.some((client) => differ(label, 'A', client) || differ(label, 'AAAA', client))
     return differ('@', 'DNSKEY', SUBNETS[0]) || LABELS.some(differsFor)
   })
@@ -147,7 +147,7 @@ function agrees(planned, { least, most, before, after }, tolerance) {
   if (planned === undefined) return most < 1e-6 || (tolerance === SAMPLED && least < tolerance)
   const isNear = (shares, seen) =>
     [null, ...SITE_NAMES].every(
-      (site) => Math.abs((shares.find((one) => one.site === site)?.share ?? 0) - (seen.get(site) ?? 0)) < tolerance,
+      (site) => Math.abs((shares.find((part) => part.site === site)?.share ?? 0) - (seen.get(site) ?? 0)) < tolerance,
     )
   const isInRange = planned.moved > least - tolerance && planned.moved < most + tolerance
   return isInRange && isNear(planned.before, before) && isNear(planned.after, after)
@@ -159,7 +159,7 @@ function agrees(planned, { least, most, before, after }, tolerance) {
  */
 function countClients(clients, was, is, label, type, step) {
   const countries = clients.filter(({ prefix }) => !prefix.includes(':'))
-  const peopleIn = (country) => POPULATIONS[country] / countries.filter((one) => one.country === country).length
+  const peopleIn = (country) => POPULATIONS[country] / countries.filter((row) => row.country === country).length
   const people = countries.reduce((sum, { country }) => sum + peopleIn(country), 0)
   const seen = { least: 0, most: 0, before: new Map(), after: new Map(), isByClient: false }
   for (const { prefix, country } of countries) {
@@ -170,7 +170,7 @@ function countClients(clients, was, is, label, type, step) {
       for (let third = half; third < half + 128; third += step) {
         const client = prefix.replace('0.0/16', `${third}.0/24`)
         const shares = [was, is].map((dryRun) => sitesOf(ask(dryRun, label, type, client)))
-        kinds.add(shares.map((one) => [...one].sort()).join(' '))
+        kinds.add(shares.map((split) => [...split].sort()).join(' '))
         seen.most += weight * movedBetween(...shares)
         for (const [i, total] of [seen.before, seen.after].entries()) {
           for (const sum of [total, sums[i]]) {

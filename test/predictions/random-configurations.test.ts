@@ -1,4 +1,4 @@
-import { Draw } from '@windrose/simulator/draw'
+import { RandomStream } from '@windrose/simulator/random-stream'
 import { KEYS, RandomConfigurations } from './random-configurations.ts'
 import { drawSkeleton } from './words.ts'
 import { ZONE } from './world.ts'
@@ -8,7 +8,7 @@ afterAll(() => configurations.remove())
 
 /** Has what some keys need before they can be set. */
 function drawStart(key) {
-  const skeleton = drawSkeleton(new Draw('start'))
+  const skeleton = drawSkeleton(new RandomStream('start'))
   const web = { ...skeleton.services.web, pools: { fra: ['10.1.0.1'] } }
   const capacity = {
     value: 100,
@@ -40,7 +40,7 @@ const CHECKS = {
 test('random configurations reach every key of the schema; a key that fails here needs a row in words.ts', async () => {
   const missed = []
   for (const key of KEYS.filter((outer) => !KEYS.some((inner) => inner.startsWith(`${outer}.`)))) {
-    if ((await configurations.change(new Draw(key), drawStart(key), key, 300)) === undefined) missed.push(key)
+    if ((await configurations.change(new RandomStream(key), drawStart(key), key, 300)) === undefined) missed.push(key)
   }
   expect(missed).toEqual([])
 })

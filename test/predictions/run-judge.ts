@@ -1,5 +1,5 @@
 import { check } from '@windrose/cli/check/check-verb'
-import { Draw } from '@windrose/simulator/draw'
+import { RandomStream } from '@windrose/simulator/random-stream'
 import { withSurroundings } from '@windrose/terminal'
 import { capture } from '@windrose/terminal/testing/capture'
 import { drawSettings } from './loss-settings.ts'
@@ -9,7 +9,7 @@ export const JUDGED = { proofs: 0, counterexamples: 0, loads: 0, strandings: 0 }
 
 /** Gives a judge a random configuration. If it throws, the error gets the seed, the settings and the steps. */
 export async function runJudge(configurations, seed, judge) {
-  const draw = new Draw(`${judge.name} ${seed}`)
+  const draw = new RandomStream(`${judge.name} ${seed}`)
   const trial = { configurations, draw, steps: [] }
   try {
     trial.settings = await drawSettings(configurations, draw.fork('settings'))

@@ -39,7 +39,7 @@ export async function openConfiguration(files) {
   const added = []
   for (const declared of read.configuration.declaredSources.values()) {
     const { service, site, source } = declared
-    for (const one of (await readSource(declared)).endpoints) added.push({ service, site, source, ...one })
+    for (const endpoint of (await readSource(declared)).endpoints) added.push({ service, site, source, ...endpoint })
   }
   const aliases = new Map(
     aliasNames(read.configuration, read.zones).map(({ key, text, subnet }) => {

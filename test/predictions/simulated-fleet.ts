@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { sendZone, sign } from '@windrose/answering'
 import { composeMessage, formatName, parseMessage, queryMessage, Rclass, Rtype, readName } from '@windrose/dns'
 import { formatAddress, readAddress, readPrefix } from '@windrose/ip'
-import { urlOf } from '@windrose/simulator/host/store'
+import { simulatedStoreUrl } from '@windrose/simulator/host/store'
 import { CONTROL_SERVER, layoutOf } from '@windrose/simulator/layout'
 import { baseSettings } from '@windrose/simulator/world/configuration'
 import { call, read } from '@windrose/simulator/world/user'
@@ -51,7 +51,7 @@ class SimulatedFleet {
   #install({ member, files }, folder) {
     const own = this.world.folderOf(member)
     cpSync(folder, own, { recursive: true, filter: (path) => !path.endsWith('tokens.yaml') })
-    const stores = this.world.layout.stores.map(urlOf)
+    const stores = this.world.layout.stores.map(simulatedStoreUrl)
     const health = {
       ...this.settings.health,
       name: member.name,

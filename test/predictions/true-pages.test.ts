@@ -1,10 +1,10 @@
-import { clock, incidentText, statusHeadline, worstIncidentsFirst } from '@windrose/messages'
+import { formatClock, formatIncident, statusHeadline, worstIncidentsFirst } from '@windrose/messages'
 import fc from 'fast-check'
-import { incidentLine, incidentRows } from '../../packages/cli/src/status/incident-rows.ts'
+import { formatIncidentLine, incidentRows } from '../../packages/cli/src/status/incident-rows.ts'
 import { offerDrains } from '../../packages/dashboard/src/now/offer-drains.ts'
 import { listChanges } from '../../packages/dashboard/src/timeline/changes.ts'
 import { timelineHeadline } from '../../packages/dashboard/src/timeline/headline.ts'
-import { printIncident } from '../../packages/monitoring/src/incidents/incident.ts'
+import { toIncidentBody } from '../../packages/monitoring/src/incidents/incident.ts'
 import { stepIncidents } from '../../packages/monitoring/src/incidents/step-incidents.ts'
 import { composeNotice } from '../../packages/monitoring/src/notices/compose-notice.ts'
 import { harmsOf } from '../../packages/monitoring/src/notices/harms.ts'
@@ -78,7 +78,7 @@ function play(history) {
     const up = world[i].reduce((sum, count) => sum + Math.min(count, 2), 0)
     return { name, title: name, endpoints: { total: 6, up, down: 6 - up, failing: 6 - up, flapping: 0, unknown: 0 } }
   })
-  const all = kept.map(printIncident)
+  const all = kept.map(toIncidentBody)
   const status = {
     ...{
       ready: true,
@@ -120,7 +120,7 @@ function readClaims(text) {
 function expectTrue(text, history, step = history.length - 1) {
   const claims = readClaims(text)
   const untrue = claims.filter(({ site, service, state, time }) => {
-    const world = time ? history.find((_, i) => clock(timeOf(i), timeOf(0)) === time) : history[step]
+    const world = time ? history.find((_, i) => formatClock(timeOf(i), timeOf(0)) === time) : history[step]
     return stateIn(world, site, service) !== state
   })
   expect({ text, untrue, hasClaims: claims.length > 0 }).toEqual({ text, untrue: [], hasClaims: true })
@@ -145,13 +145,14 @@ test('the headline, notices and status claim only what is true of each site and 
     const notices = open.map(
       (incident) => composeNotice({ kind: 'site_down', incident }, { ...context, harms: lasting(incident) }).text,
     )
-    for (const text of [heading, lead, ...notices, ...status.incidents.map(incidentLine)]) expectTrue(text, history)
+    for (const text of [heading, lead, ...notices, ...status.incidents.map(formatIncidentLine)])
+      expectTrue(text, history)
   })
 })
 
 test('the text of an incident names every service that is failing at its site', async () => {
   await forAllHistories((_, { world, status }) => {
-    const named = status.incidents.flatMap((one) => readClaims(incidentText(one)))
+    const named = status.incidents.flatMap((incident) => readClaims(formatIncident(incident)))
     expect(named).toHaveLength(world.flat().filter((up) => up !== 2).length)
   })
 })

@@ -2,7 +2,7 @@ import { generateKeyPairSync } from 'node:crypto'
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { readName } from '@windrose/dns'
-import { ALGORITHMS, makeZoneKey, printZoneKey } from '@windrose/dnssec'
+import { ALGORITHMS, makeZoneKey, toKeyFileTexts } from '@windrose/dnssec'
 import { makeMmdb } from '@windrose/geo/testing/mmdb'
 import { formatFleetKeys } from '@windrose/system'
 
@@ -55,7 +55,7 @@ function listAt(site) {
 
 /** Writes all files that a random configuration may name. */
 export function writeWorld(folder) {
-  const key = printZoneKey(makeZoneKey(readName(`${ZONE}.`), ALGORITHMS.ed25519, {}))
+  const key = toKeyFileTexts(makeZoneKey(readName(`${ZONE}.`), ALGORITHMS.ed25519, {}))
   const { publicKey, privateKey } = generateKeyPairSync('ed25519')
   const files = {
     'records.zone': RECORDS,

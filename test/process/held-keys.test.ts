@@ -1,6 +1,6 @@
 import { chmodSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
-import { ALGORITHMS, CHAINS_FILE, dsRdata, makeZoneKey, printChains, printZoneKey } from '@windrose/dnssec'
+import { ALGORITHMS, CHAINS_FILE, dsRdata, makeZoneKey, serializeChains, toKeyFileTexts } from '@windrose/dnssec'
 import { readName } from '../../packages/dns/src/index.ts'
 import { realMachine, StateFile } from '../../packages/system/src/index.ts'
 import { addresses, dig } from '../support/dig.ts'
@@ -20,13 +20,13 @@ beforeEach(async () => {
   server = await startServer({ 'windrose.yaml': configWith(''), 'z.zone': ZONE })
   await server.halt()
   const folder = join(server.folder, 'keys')
-  const { publicText, privateText } = printZoneKey(KEY)
+  const { publicText, privateText } = toKeyFileTexts(KEY)
   server.write(`keys/${KEY.name}.key`, publicText)
   server.write(`keys/${KEY.name}.private`, privateText)
   chmodSync(join(folder, `${KEY.name}.private`), 0o600)
   const chains = new Map([['gslb.example.', { ds: [dsRdata(apex, KEY)], folder, until: Number.POSITIVE_INFINITY }]])
   const file = new StateFile(realMachine.disk, join(server.folder, 'state', CHAINS_FILE))
-  await file.save(() => ({ zones: printChains(chains) }))
+  await file.save(() => ({ zones: serializeChains(chains) }))
 })
 afterEach(() => server.stop())
 

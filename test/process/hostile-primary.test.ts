@@ -83,7 +83,10 @@ test.each<[string, readonly Rr[], typeof damage, RegExp]>([
   [
     'has a wrong octet',
     zoneOf(7, '192.0.2.3'),
-    (all) => all.map((one, i) => (i === 2 ? Buffer.from(one.toString('latin1').replace('ns1', 'ns2'), 'latin1') : one)),
+    (all) =>
+      all.map((message, i) =>
+        i === 2 ? Buffer.from(message.toString('latin1').replace('ns1', 'ns2'), 'latin1') : message,
+      ),
     /signature is wrong/,
   ],
   [

@@ -52,7 +52,7 @@ test('a restart uses the saved client map, unless it is damaged or the database 
     expect(saved()).toEqual([first])
 
     expect(await restartAndAsk(() => truncateSync(first.file, first.size - 100))).toBe('127.0.0.1')
-    await eventually(saved, ([one]) => one?.size === first.size)
+    await eventually(saved, ([file]) => file?.size === first.size)
 
     expect(await restartAndAsk(placeIn('US'))).toBe('127.0.0.2')
     await eventually(saved, (all) => all.length === 1 && all[0].file !== first.file)

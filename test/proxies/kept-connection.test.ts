@@ -10,7 +10,7 @@ test('with the recipe for nginx, a client of Node.js is served by the other site
   const verdict = () => verdictOf(server(), `www/fra/${ADDRESSES.fra}`)
   const connections = () =>
     Object.values(agent().freeSockets).flatMap((sockets) => sockets.map(({ localPort }) => localPort))
-  await eventually(verdict, (one) => one === 'up')
+  await eventually(verdict, (state) => state === 'up')
   expect(await ask()).toBe('fra')
   const kept = await eventually(connections, ({ length }) => length > 0)
 

@@ -44,7 +44,7 @@ describe.each(RECIPES)('with the recipe for %s', (recipe) => {
     const fra = await start('fra', { recipe })
     await start('iad', { recipe })
     const verdict = () => verdictOf(server(), `www/fra/${ADDRESSES.fra}`)
-    await eventually(verdict, (one) => one === 'up')
+    await eventually(verdict, (state) => state === 'up')
     fra.killApplication()
     await until('iad')
     await expectErrors({ headers: { 'user-agent': 'windrose-agent' } })

@@ -40,7 +40,7 @@ export class Facts {
   }
 
   /** YAML with one sorted line for each item. */
-  print(): string {
+  format(): string {
     const sorted = (subject: string): object =>
       Object.fromEntries([...this.itemsOf(subject)].map(([item, traits]) => [item, [...traits].sort()]).sort())
     const document = new Document(Object.fromEntries(this.subjects.map((subject) => [subject, sorted(subject)])))
@@ -64,9 +64,9 @@ export function newRecording(): Recording {
 /** Every value inside a JSON value, with its path: `sites[].name`. A dot in a key becomes `_`. */
 export function* valuesIn(value: unknown, path = ''): Generator<readonly [path: string, value: unknown]> {
   if (path !== '') yield [path, value]
-  if (Array.isArray(value)) for (const one of value) yield* valuesIn(one, `${path}[]`)
+  if (Array.isArray(value)) for (const element of value) yield* valuesIn(element, `${path}[]`)
   else if (typeof value === 'object' && value !== null) {
-    for (const [key, one] of Object.entries(value)) yield* valuesIn(one, below(path, key.replaceAll('.', '_')))
+    for (const [key, member] of Object.entries(value)) yield* valuesIn(member, below(path, key.replaceAll('.', '_')))
   }
 }
 

@@ -38,7 +38,7 @@ async function freeze(commit: string): Promise<void> {
   }
   refuseResults(facts.shown, /^(no answer|not logged)$/)
   writeFileSync(fileOf(name, 'stored'), HEADER + stringify(stored, { lineWidth: 0 }))
-  for (const part of ['shown', 'offered'] as const) writeFileSync(fileOf(name, part), HEADER + facts[part].print())
+  for (const part of ['shown', 'offered'] as const) writeFileSync(fileOf(name, part), HEADER + facts[part].format())
   console.log(`froze ${name}: read and commit ${join(RELEASES, name)}`)
 }
 

@@ -129,8 +129,8 @@ function update(stage: Stage, line: string): Promise<Outcome> {
 function findLogLine({ daemons }: Stage, wanted: Readonly<Record<string, string>>): Outcome {
   const line = daemons
     .flatMap(({ output }) => output.split('\n'))
-    .find((one) => {
-      const fields = readJson(one) as Record<string, unknown> | undefined
+    .find((candidate) => {
+      const fields = readJson(candidate) as Record<string, unknown> | undefined
       return Object.entries(wanted).every(([name, value]) => new RegExp(`^(${value})$`).test(`${fields?.[name]}`))
     })
   return { result: line === undefined ? 'not logged' : 'logged', text: line ?? '' }
@@ -151,7 +151,7 @@ function record({ shown, offered }: Recording, subject: string, step: Step, outc
       const fields = keep[path]
       if (fields === undefined) continue
       const kept = fields.length === 0 ? [value] : fields.map((field) => (value as Record<string, unknown>)[field])
-      shown.add(subject, `${path} = ${kept.map((one) => JSON.stringify(one ?? null)).join(' ')}`)
+      shown.add(subject, `${path} = ${kept.map((element) => JSON.stringify(element ?? null)).join(' ')}`)
     }
   }
 }

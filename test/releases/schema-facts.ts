@@ -71,8 +71,8 @@ function walk(schema: Schema | boolean | undefined, path: string, how: Walk, tra
     const target = keys.reduce((inside, key) => (inside as Record<string, object>)[key]!, how.root)
     walk(target, path, how, [...trail, $ref])
   }
-  const types = [type].flat().filter((one) => isInput || one !== 'null')
-  const values = (schema.enum ?? ('const' in schema ? [schema.const] : [])).map((one) => `=${one}`)
+  const types = [type].flat().filter((name) => isInput || name !== 'null')
+  const values = (schema.enum ?? ('const' in schema ? [schema.const] : [])).map((allowed) => `=${allowed}`)
   const fallback = isInput && 'default' in schema ? [`default ${JSON.stringify(schema.default)}`] : []
   if (path !== '') how.add(path, ...types, ...values, ...fallback)
   for (const variant of [...anyOf, ...oneOf, ...allOf]) walk(variant, path, how, trail)

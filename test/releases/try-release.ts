@@ -11,7 +11,9 @@ import { Stage } from './stage.ts'
 /** As `--help` prints it, without a process for each verb. */
 function help(words: readonly string[]): string {
   const program = createProgram()
-  return words.reduce((verb, word) => verb.commands.find((one) => one.name() === word)!, program).helpInformation()
+  return words
+    .reduce((verb, word) => verb.commands.find((command) => command.name() === word)!, program)
+    .helpInformation()
 }
 
 function matches(fact: string, exception: string): boolean {

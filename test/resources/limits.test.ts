@@ -112,10 +112,10 @@ test.each(ROWS)(
 // The files of such a configuration alone take about 300 MB to read.
 test('check refuses more sets of sites than the tables of districts have room for', async () => {
   const sites = Array.from({ length: 70 }, (_, i) => `s${i}`)
-  const pairs = sites.flatMap((one, i) => sites.slice(0, i).map((other) => [one, other]))
+  const pairs = sites.flatMap((first, i) => sites.slice(0, i).map((other) => [first, other]))
   // Each order of sites is a district.
   const orders = pairs.flatMap((pair) => sites.filter((site) => !pair.includes(site)).map((site) => [...pair, site]))
-  const pools = ([one, other]) => `{ ${one}: [192.0.2.1], ${other}: [192.0.2.2] }`
+  const pools = ([first, other]) => `{ ${first}: [192.0.2.1], ${other}: [192.0.2.2] }`
   const files = {
     'windrose.yaml': `geo: { networks: [n.csv] }
 sites:\n${list(sites.length, (i) => `  s${i}: { country: DE, at: [${i + 1}, ${i}] }`)}

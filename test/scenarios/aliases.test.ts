@@ -12,7 +12,7 @@ const NEW = '127.0.29.4'
 const BACKUP = '127.0.29.9'
 const ALIAS = 'web/fra/group.cloud.example.'
 const HEAD = '$TTL 5\n@ SOA ns1 hostmaster 1 1h 15m 1w 30s\n@ NS ns1\nns1 A 127.0.0.1\n'
-const groupOf = (...addresses: string[]): string => HEAD + addresses.map((one) => `group A ${one}\n`).join('')
+const groupOf = (...addresses: string[]): string => HEAD + addresses.map((address) => `group A ${address}\n`).join('')
 
 /** A second server stands in for the resolver. */
 let resolver: TestServer

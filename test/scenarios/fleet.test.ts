@@ -124,7 +124,7 @@ health:
     expect([await signIn('alice'), await signIn('bob')]).toEqual([200, 401])
     await ams.start()
     await eventually(
-      async () => (await Promise.all(servers.map((one) => statusOf(one)))).flatMap((status) => status.servers),
+      async () => (await Promise.all(servers.map((member) => statusOf(member)))).flatMap((status) => status.servers),
       (known) => known.filter(({ state }) => state === 'voting').length === 4,
     )
   })
@@ -141,14 +141,14 @@ health:
       )
     }
     // They may begin like options.
-    const one = '-V'.padEnd(43, 'a')
+    const dashed = '-V'.padEnd(43, 'a')
     const two = '-h'.padEnd(43, 'b')
-    const { code, output } = await servers[0]!.verb('acme', 'present', 'www.gslb.example', one)
+    const { code, output } = await servers[0]!.verb('acme', 'present', 'www.gslb.example', dashed)
     expect([code, output]).toEqual([0, expect.stringContaining('answered at ams/ns1, ord/ns1\n')])
     // With lego's spelling of the name.
     await servers[1]!.verb('acme', 'present', `${name}.`, two)
     expect(await texts()).toEqual(['a,b', 'a,b'])
-    await servers[1]!.verb('acme', 'cleanup', 'www.gslb.example', one)
+    await servers[1]!.verb('acme', 'cleanup', 'www.gslb.example', dashed)
     expect(await texts()).toEqual(['b', 'b'])
     await servers[0]!.verb('acme', 'cleanup', 'www.gslb.example')
     expect(await texts()).toEqual(['', ''])

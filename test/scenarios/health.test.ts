@@ -219,8 +219,8 @@ zones:
     ['a TCP server that sends another text', `other/fra/${TCP}`, 'down', /before the expected text/],
   ])('%s: %s is %s, with the reason', async (_, id, verdict, reason) => {
     const endpoint = await eventually(
-      async () => (await statusOf(server)).endpoints.find((one) => one.id === id),
-      (one) => one?.verdict === verdict,
+      async () => (await statusOf(server)).endpoints.find((endpoint) => endpoint.id === id),
+      (endpoint) => endpoint?.verdict === verdict,
     )
     expect(endpoint?.reason).toMatch(reason)
   })

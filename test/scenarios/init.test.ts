@@ -191,7 +191,7 @@ test('the next steps of a trial start two servers and an agent that share both s
     const look = async () => (await fetchApi('http://127.32.0.53:8053/api/v1/status').catch(() => undefined))?.json()
     const status = await eventually(
       look,
-      (one) => one?.servers.length === 2 && one.agents[0]?.targets > 0 && one.stores.every(({ up }) => up),
+      (status) => status?.servers.length === 2 && status.agents[0]?.targets > 0 && status.stores.every(({ up }) => up),
     )
     expect(status.stores).toHaveLength(2)
     const control = ['--api', 'http://127.32.0.53:8053', '--token-file', join(dir, 'operator/admin.token')]

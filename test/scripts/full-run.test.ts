@@ -34,7 +34,7 @@ describe('the order of a run', () => {
       expect(starts.flatMap(({ files }) => files).sort()).toEqual(all.sort())
       expect(Math.max(...starts.map(({ groups }) => groups.reduce((sum, group) => sum + group.cores, 0)))).toBe(cores)
       const serial = starts.filter(({ groups }) => groups.some(({ isSerial }) => isSerial))
-      expect(new Set(serial.map(({ groups }) => groups.filter((one) => !one.isBackground).length))).toEqual(
+      expect(new Set(serial.map(({ groups }) => groups.filter((group) => !group.isBackground).length))).toEqual(
         new Set([1]),
       )
     },

@@ -21,7 +21,9 @@ const ALERTS = [
 
 test.each(ALERTS)('the soak fails if the alert $kind is missing, or was resolved in between', (alert) => {
   expect(findClosed([...ALERTS, resolved({ ...alert, subject: 'another' })])).toEqual([])
-  expect(findClosed(ALERTS.filter((one) => one !== alert))).toEqual([expect.stringContaining('nobody was told')])
+  expect(findClosed(ALERTS.filter((candidate) => candidate !== alert))).toEqual([
+    expect.stringContaining('nobody was told'),
+  ])
   expect(findClosed([...ALERTS, resolved(alert), alert])).toEqual([expect.stringContaining('was resolved')])
 })
 

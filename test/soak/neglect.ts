@@ -47,7 +47,8 @@ export function findUnshown(statuses: readonly StatusBody[]): string[] {
   return statuses.flatMap(({ problems, notes = [], incidents }, i) => {
     const shown = [...problems, ...notes, ...incidents.map((incident) => ({ ...incident, kind: 'site_down' }))]
     return FAULTS.filter(
-      ({ kind, subject }) => !shown.some((one) => one.kind === kind && JSON.stringify(one).includes(subject)),
+      ({ kind, subject }) =>
+        !shown.some((problem) => problem.kind === kind && JSON.stringify(problem).includes(subject)),
     ).map(({ kind, subject }) => `the status of ${SERVERS[i]} lacks ${kind} of ${subject}`)
   })
 }
@@ -55,10 +56,12 @@ export function findUnshown(statuses: readonly StatusBody[]): string[] {
 /** The faults whose alert was never sent, or was resolved at any time. */
 export function findClosed(messages: readonly Message[]): string[] {
   return FAULTS.flatMap(({ kind, subject }) => {
-    const ofKind = messages.filter((one) => one.kind === kind)
+    const ofKind = messages.filter((message) => message.kind === kind)
     const first = ofKind.findIndex(({ status, text }) => status === 'down' && text.includes(subject))
     if (first < 0) return `nobody was told of ${kind} of ${subject}`
-    const end = ofKind.slice(first).find((one) => one.status === 'up' && one.subject === ofKind[first]!.subject)
+    const end = ofKind
+      .slice(first)
+      .find((message) => message.status === 'up' && message.subject === ofKind[first]!.subject)
     return end === undefined ? [] : `${kind} of ${subject} was resolved: ${end.text}`
   })
 }

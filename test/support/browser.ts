@@ -66,7 +66,7 @@ export async function findBarriers(page: Page): Promise<readonly string[]> {
 export async function tabTo(element: Locator): Promise<void> {
   await element.waitFor({ state: 'attached' })
   for (let presses = 0; presses < 200; presses++) {
-    if (await element.evaluate((one) => one.matches(':focus'))) return
+    if (await element.evaluate((node) => node.matches(':focus'))) return
     await element.page().keyboard.press('Tab')
   }
   throw new Error(`the key Tab does not reach ${element}`)

@@ -55,7 +55,7 @@ export const NO_OWN_CHECKS = 'check_delegation: off, check_name_servers: off'
 
 /** A server that listens beyond loopback runs these checks by default, and their queries would leave the machine. */
 function turnOffChecks(addresses: readonly string[], configuration: string): string {
-  if (addresses.every((one) => /^(127\.|\[::1\])/.test(one)) || configuration.includes(NO_OWN_CHECKS)) return ''
+  if (addresses.every((address) => /^(127\.|\[::1\])/.test(address)) || configuration.includes(NO_OWN_CHECKS)) return ''
   if (/^server:/m.test(configuration)) throw new Error(`this server listens beyond loopback: add ${NO_OWN_CHECKS}`)
   return `server: { ${NO_OWN_CHECKS} }\n`
 }

@@ -9,7 +9,7 @@ export async function statusOf(server: TestServer): Promise<StatusBody> {
 /** The value of the sample that begins with this text: `windrose_ready`, `x_total{result="success"}`. */
 export async function metric(server: TestServer, sample: string): Promise<number | undefined> {
   const text = await (await fetchApi(`${server.api}/metrics`)).text()
-  const line = text.split('\n').find((one) => one.startsWith(`${sample} `))
+  const line = text.split('\n').find((candidate) => candidate.startsWith(`${sample} `))
   return line === undefined ? undefined : Number(line.slice(sample.length + 1))
 }
 

@@ -101,7 +101,7 @@ describeAsRoot('AF_XDP on an interface with two queues', () => {
       client.send(composeFrame(queryDatagram(family)))
       await eventually(
         () => client.receive(),
-        (responses) => responses.some((one) => readResponse(one.payload).addresses === '192.0.2.80'),
+        (responses) => responses.some((response) => readResponse(response.payload).addresses === '192.0.2.80'),
       )
     },
   )

@@ -37,7 +37,7 @@ describeAsRoot('AF_XDP in a network that changes while the server runs', () => {
     second = await openFrameClient({ ...network, client: network.server }, 'back')
   })
   afterEach(async () => {
-    for (const one of [client, second]) one.close()
+    for (const socket of [client, second]) socket.close()
     await server.stop()
     network.close()
   })

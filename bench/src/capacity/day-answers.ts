@@ -8,7 +8,7 @@ import {
   type Service,
   setHealth,
   UP,
-  WHOLE,
+  WHOLE_SHARE,
 } from '@windrose/steering'
 import { INTERVAL_S } from './day-demand.ts'
 import type { DayWorld } from './day-world.ts'
@@ -74,8 +74,8 @@ export class DayAnswers {
     const shares = createSiteShares(sites.length)
     sites.forEach(({ name }, site) => {
       setHealth(this.#health, site, site === down ? DOWN : UP)
-      shares.keeps[site] = Math.round((state.sites[name]?.keeps ?? 1) * WHOLE)
-      shares.takes[site] = Math.round((state.sites[name]?.takes ?? 1) * WHOLE)
+      shares.keeps[site] = Math.round((state.sites[name]?.keeps ?? 1) * WHOLE_SHARE)
+      shares.takes[site] = Math.round((state.sites[name]?.takes ?? 1) * WHOLE_SHARE)
     })
     this.#shares = new Float64Array(order.length * sites.length)
     this.#from = new Int8Array(this.#shares.length).fill(-1)

@@ -155,6 +155,6 @@ function feel(
       (total, { capacity }, site) => total + (site === down ? 0 : capacity * Math.max(0, pick(use[site]!))),
       0,
     )
-  const room = sum((one) => TARGET - one)
-  if (sum((one) => one - TARGET) <= room) felt.siteSteps += use.filter((one) => one > TARGET * 1.05).length
+  const room = sum((used) => TARGET - used)
+  if (sum((used) => used - TARGET) <= room) felt.siteSteps += use.filter((used) => used > TARGET * 1.05).length
 }

@@ -1,5 +1,5 @@
 /** Asks a URL once a second, for ever. Browsers and Node.js get this function as text, so it uses nothing outside itself. */
-export async function askByFetch(argument: string, print: (line: string) => void): Promise<never> {
+export async function askByFetch(argument: string, write: (line: string) => void): Promise<never> {
   const [url = '', from] = argument.split(',')
   const until = (time: number): Promise<void> =>
     new Promise((resolve) => setTimeout(resolve, Math.max(0, time - Date.now())))
@@ -13,6 +13,6 @@ export async function askByFetch(argument: string, print: (line: string) => void
         () => '-',
       )
     await until(began + 1000)
-    print(`${url} ${began} ${Date.now()} ${site}`)
+    write(`${url} ${began} ${Date.now()} ${site}`)
   }
 }

@@ -71,13 +71,13 @@ export async function playScenes(folder: string, scenes: readonly Scene[], hasHt
       const { scene, url } = trial
       await pause(Math.max(0, atOf(index) - Date.now()))
       await Promise.all([pause(1000 * (WATCH_S + LAST_LINES_S)), begin(trial, server)])
-      return { scene, hasHttp2, at: atOf(index), requests: clients.requests.filter((one) => one.url === url) }
+      return { scene, hasHttp2, at: atOf(index), requests: clients.requests.filter((request) => request.url === url) }
     }
     const outcomes = await Promise.all(trials.map(play))
     const busyShare = (machineTime() - busyBefore) / 1e6 / (performance.now() - from) / cpus().length
     return { outcomes, busyShare }
   } finally {
-    for (const one of running) await one.stop()
+    for (const program of running) await program.stop()
     await nft('delete table ip clients')
   }
 }

@@ -70,8 +70,8 @@ export class ClientPrograms {
 
   async start(askings: readonly Asking[]): Promise<void> {
     const args = askings.map(({ url, from, isTuned }) => `${url},${from},${isTuned ? 'tuned' : 'default'}`)
-    const askAll = (print: string): string =>
-      `for (const one of ${JSON.stringify(args)}) (${askByFetch})(one, ${print})`
+    const askAll = (writer: string): string =>
+      `for (const one of ${JSON.stringify(args)}) (${askByFetch})(one, ${writer})`
     this.#page = `<script>const lines = []; ${askAll('(line) => lines.push(line)')}
       setInterval(() => fetch(location.pathname, { method: 'POST', body: lines.splice(0).join('\\n') }), 2000)</script>`
     await once(this.#server.listen(0, '127.0.0.1'), 'listening')

@@ -89,7 +89,7 @@ export function configureProxy(settings: ProxySettings, file: string): Command &
            ${settings.closesConnections ? 'keepalive_timeout 0;' : ''}
            location / { proxy_pass http://${settings.application}; proxy_set_header X-Forwarded-Proto https; } }`
   const folders = ['client_body', 'proxy', 'fastcgi', 'uwsgi', 'scgi'].map(
-    (one) => `${one}_temp_path ${folder}/${one};`,
+    (kind) => `${kind}_temp_path ${folder}/${kind};`,
   )
   const text = `user root; pid ${folder}/pid; daemon off; events {}
 http { access_log off; ${folders.join(' ')}\n${server} }\n`
@@ -100,9 +100,13 @@ http { access_log off; ${folders.join(' ')}\n${server} }\n`
 function fillIn(name: string, values: Readonly<Record<string, string>>): string {
   const recipe = readFileSync(new URL(`../../../deploy/proxies/${name}`, import.meta.url), 'utf8')
   const examples = Object.keys(values).sort((a, b) => b.length - a.length)
-  const text = recipe.replace(new RegExp(examples.join('|').replace(/[.{]/g, '\\$&'), 'g'), (one) => values[one]!)
+  const text = recipe.replace(
+    new RegExp(examples.join('|').replace(/[.{]/g, '\\$&'), 'g'),
+    (example) => values[example]!,
+  )
   const fault =
-    examples.find((one) => !recipe.includes(one)) ?? /\b(192\.0\.2|198\.51\.100|203\.0\.113)\.\d+/.exec(text)?.[0]
+    examples.find((example) => !recipe.includes(example)) ??
+    /\b(192\.0\.2|198\.51\.100|203\.0\.113)\.\d+/.exec(text)?.[0]
   if (fault !== undefined) throw new Error(`the example "${fault}" does not fit deploy/proxies/${name}`)
   return text
 }

@@ -25,11 +25,11 @@ function report(siteAt = () => 'fra', busyShare = 0.5, at = 0) {
   return reportScenes([{ outcomes, busyShare }], 'versions')
 }
 
-const only = (title, client, result) => (scene, one, second) =>
-  scene === title && one === client ? result(second) : 'fra'
+const only = (title, client, result) => (scene, name, second) =>
+  scene === title && name === client ? result(second) : 'fra'
 const rowOf = ({ rows }, title) =>
   rows
-    .find(([one]) => one === title)
+    .find(([heading]) => heading === title)
     .slice(1)
     .map((cell) => /^(\w+) \/ \1$/.exec(cell)[1])
 

@@ -4,10 +4,10 @@ import { CLIENTS, type Client, type Outcome, type Played, type Request } from '.
 import { INSTALL_S, KEEPS_ADDRESS, SCENES, type Scene, WATCH_S } from './scenes.ts'
 
 export function reportScenes(played: readonly Played[], versions: string): Section {
-  const outcomes = played.flatMap((one) => one.outcomes)
-  const of = (scene: Scene): readonly Outcome[] => outcomes.filter((one) => one.scene === scene)
+  const outcomes = played.flatMap((run) => run.outcomes)
+  const of = (scene: Scene): readonly Outcome[] => outcomes.filter((outcome) => outcome.scene === scene)
   const byVersion = (scene: Scene): readonly (readonly Outcome[])[] =>
-    [true, false].map((hasHttp2) => of(scene).filter((one) => one.hasHttp2 === hasHttp2))
+    [true, false].map((hasHttp2) => of(scene).filter((outcome) => outcome.hasHttp2 === hasHttp2))
   const rows = SCENES.map((scene) => [
     scene.title,
     ...CLIENTS.map((client) =>
@@ -17,11 +17,11 @@ export function reportScenes(played: readonly Played[], versions: string): Secti
     ),
   ])
   const relayed = outcomes.filter(({ scene }) => scene.recipe !== undefined && scene.event === 'crash')
-  const lost = relayed.flatMap((one) => CLIENTS.map((client) => secondsLost(one, client)))
+  const lost = relayed.flatMap((outcome) => CLIENTS.map((client) => secondsLost(outcome, client)))
   const before = outcomes.flatMap(({ scene, at, requests }) =>
     scene.minAnswers ? requests.filter(({ beganAt }) => beganAt < at) : [],
   )
-  const busyShare = Math.max(...played.map((one) => one.busyShare))
+  const busyShare = Math.max(...played.map((run) => run.busyShare))
   return {
     title: 'Seconds lost',
     text: `Each cell has the seconds with HTTP/2 and with HTTP/1.1 at the proxy. "all" means that the client still failed after ${WATCH_S} s.
@@ -43,19 +43,21 @@ function secondsLost(outcome: Outcome, client: Client): number {
 }
 
 function formatCell(trials: readonly Outcome[], client: Client): string {
-  if (trials.some((one) => watched(one, client).at(-1)?.site === undefined)) return 'all'
-  return mean(trials.map((one) => (one.scene === KEEPS_ADDRESS ? secondsKept : secondsLost)(one, client))).toFixed(0)
+  if (trials.some((trial) => watched(trial, client).at(-1)?.site === undefined)) return 'all'
+  return mean(
+    trials.map((trial) => (trial.scene === KEEPS_ADDRESS ? secondsKept : secondsLost)(trial, client)),
+  ).toFixed(0)
 }
 
 /** From the client's first request until the end of its last one at the drained site. */
 function secondsKept({ requests }: Outcome, client: Client): number {
-  const there = requests.filter((one) => one.client === client && one.site === 'fra')
+  const there = requests.filter((request) => request.client === client && request.site === 'fra')
   return ((there.at(-1)?.endedAt ?? Number.NaN) - (there[0]?.beganAt ?? Number.NaN)) / 1000
 }
 
 function listGoals({ title, goal }: Scene, trials: readonly Outcome[]): readonly Goal[] {
   if (goal === undefined) return []
-  const lost = CLIENTS.map((client) => trials.map((one) => secondsLost(one, client)))
+  const lost = CLIENTS.map((client) => trials.map((trial) => secondsLost(trial, client)))
   const worst = { what: `${title}: the worst trial`, value: Math.max(...lost.flat()), max: goal.worst, unit: ' s' }
   if (goal.mean === undefined) return [worst]
   return [
@@ -69,7 +71,7 @@ function findGap(outcome: Outcome): string | undefined {
   const { scene, at, requests } = outcome
   for (const client of CLIENTS) {
     // The event may cut off a request that began just before it.
-    const last = requests.findLast((one) => one.client === client && one.endedAt <= at)
+    const last = requests.findLast((request) => request.client === client && request.endedAt <= at)
     const wasThere = scene.minAnswers ? last?.site !== undefined : last?.site === 'fra'
     const seconds = sumSeconds(watched(outcome, client))
     if (wasThere && seconds >= 0.95 * WATCH_S) continue
@@ -80,7 +82,9 @@ function findGap(outcome: Outcome): string | undefined {
 }
 
 function watched({ at, requests }: Outcome, client: Client): readonly Request[] {
-  return requests.filter((one) => one.client === client && one.beganAt >= at && one.beganAt < at + 1000 * WATCH_S)
+  return requests.filter(
+    (request) => request.client === client && request.beganAt >= at && request.beganAt < at + 1000 * WATCH_S,
+  )
 }
 
 function sumSeconds(requests: readonly Request[]): number {

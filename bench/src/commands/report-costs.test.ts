@@ -2,7 +2,7 @@ import { reportCosts } from './report-costs.ts'
 
 const played = (costs, failoverDelayS = 0) => ({
   costs: new Map(
-    Object.entries(costs).map(([step, all]) => [step, all.map((one) => (one.seconds ? one : { seconds: one }))]),
+    Object.entries(costs).map(([step, all]) => [step, all.map((cost) => (cost.seconds ? cost : { seconds: cost }))]),
   ),
   failoverDelayS,
 })

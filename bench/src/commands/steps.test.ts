@@ -1,4 +1,4 @@
-import { GROUPS } from '../../../packages/cli/src/verbs/groups.ts'
+import { VERB_GROUPS } from '../../../packages/cli/src/verbs/groups.ts'
 import { sourcesOf } from '../../../test/source-files.ts'
 import { HEALTHY_STEPS, NOT_TIMED, OFFLINE_STEPS, OUTAGE_STEPS, RECOVERED_STEPS } from './steps.ts'
 
@@ -7,7 +7,7 @@ const names = [...OFFLINE_STEPS, ...HEALTHY_STEPS, ...OUTAGE_STEPS, ...RECOVERED
 test('the benchmark times each command, or says why it does not', () => {
   const leaves = ({ name, verbs }) => verbs?.flatMap(leaves).map((leaf) => `${name} ${leaf}`) ?? [name]
   const known = [...names, 'serve', ...Object.values(NOT_TIMED).flat()]
-  const all = GROUPS.flatMap(({ verbs }) => verbs.flatMap(leaves))
+  const all = VERB_GROUPS.flatMap(({ verbs }) => verbs.flatMap(leaves))
   expect(all.length).toBeGreaterThan(60)
   const isKnown = (verb) =>
     known.some((name) => `${name.split(',')[0]} `.startsWith(`${verb} `) || verb.startsWith(`${name} `))

@@ -139,6 +139,6 @@ export class TimedFleet {
 
   async stop(): Promise<void> {
     await Promise.all(this.servers.splice(0).map((server) => server.stop()))
-    await Promise.all([...this.stores.splice(0), this.estate].map((one) => one.stop()))
+    await Promise.all([...this.stores.splice(0), this.estate].map((program) => program.stop()))
   }
 }

@@ -101,7 +101,7 @@ async function measureQuietAgent({ server, fleet, stores, startAgent }: RunningF
   startAgent()
   await pause(SETTLE_S * 1000)
   process.kill(server, 'SIGKILL')
-  const counts = (): Promise<number[]> => Promise.all(stores.map((one) => one.info('total_commands_processed')))
+  const counts = (): Promise<number[]> => Promise.all(stores.map((store) => store.info('total_commands_processed')))
   const counted = await counts()
   await pause(MEASURE_S * 1000)
   // Do not count the INFO command itself.

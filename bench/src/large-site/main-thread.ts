@@ -42,7 +42,7 @@ export const mainThread: Suite = async (bench) => {
       ),
     }
   } finally {
-    await Promise.all([...servers, estate].map((one) => one.stop()))
+    await Promise.all([...servers, estate].map((program) => program.stop()))
   }
 }
 

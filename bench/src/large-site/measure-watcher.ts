@@ -47,10 +47,10 @@ export async function measureWatcher(
     const used = processSeconds(pid) - usedBefore
     const probes = estate.probes - probesBefore
     const quietMegabytes = residentMegabytes(pid).now
-    watcher.look()
+    watcher.haveLeft()
     await pause(LOOK_MS)
     // A watcher that has left the site while it worked has no time to show.
-    const isEarly = watcher.look().includes(true)
+    const isEarly = watcher.haveLeft().includes(true)
     const silent =
       isEarly || longIntervalMs !== undefined
         ? Number.NaN
@@ -103,13 +103,13 @@ async function untilMoved(watcher: Watcher, wanted: boolean): Promise<number> {
 }
 
 /** By service: the seconds until it has left the first site, or has returned. */
-export async function timesUntilMoved({ look }: Watcher, wanted: boolean): Promise<readonly number[]> {
+export async function timesUntilMoved({ haveLeft }: Watcher, wanted: boolean): Promise<readonly number[]> {
   const from = performance.now()
-  const times = look().map(() => LONGEST_S)
+  const times = haveLeft().map(() => LONGEST_S)
   while (times.includes(LONGEST_S) && secondsSince(from) < LONGEST_S) {
     const askedAt = secondsSince(from)
     await pause(LOOK_MS)
-    for (const [n, hasLeft] of look().entries()) if (hasLeft === wanted) times[n] = Math.min(times[n]!, askedAt)
+    for (const [n, hasLeft] of haveLeft().entries()) if (hasLeft === wanted) times[n] = Math.min(times[n]!, askedAt)
   }
   return times
 }

@@ -14,7 +14,7 @@ export function startReaders(api: string, signal: AbortSignal): void {
     const running = new Set<string>()
     for await (const chunk of (await get('/api/v1/events')).body!) {
       if (!Buffer.from(chunk).includes('data:')) continue
-      for (const path of PATHS.filter((one) => !running.has(one))) {
+      for (const path of PATHS.filter((candidate) => !running.has(candidate))) {
         running.add(path)
         read(`/api/v1/${path}`).then(
           () => running.delete(path),

@@ -19,7 +19,7 @@ export interface Watcher {
   /** Set if it probes less often than `init` asks. Then only its cost is measured. */
   readonly longIntervalMs?: number | undefined
   /** By service: whether it has left the first site, as of the previous call. */
-  readonly look: () => readonly boolean[]
+  readonly haveLeft: () => readonly boolean[]
   readonly stop: () => Promise<void>
 }
 
@@ -67,7 +67,7 @@ ${more}\n`
     folder,
     target: { address: '127.0.0.1', port },
     api: `http://127.0.0.1:${port + 1}`,
-    look: () => {
+    haveLeft: () => {
       for (const query of queries) socket.send(query, port, '127.0.0.1', () => undefined)
       return hasLeft
     },
@@ -94,7 +94,7 @@ export function startHaproxy(
   const backends = hasLeft.flatMap((_, n) =>
     SITES.flatMap((site) => [
       `backend n${n}s${site}`,
-      ...addressesOf(site, n).map((one) => ` server ${one} ${one}:${tls ? 443 : 80}`),
+      ...addressesOf(site, n).map((address) => ` server ${address} ${address}:${tls ? 443 : 80}`),
     ]),
   )
   writeFileSync(
@@ -124,5 +124,5 @@ ${backends.join('\n')}\n`,
     const [, n] = /backend '?n(\d+)s1'? has no server/.exec(line) ?? []
     if (n !== undefined) hasLeft[Number(n)] = true
   })
-  return { pid: child.pid!, longIntervalMs, look: () => hasLeft, stop: () => endProcess(child) }
+  return { pid: child.pid!, longIntervalMs, haveLeft: () => hasLeft, stop: () => endProcess(child) }
 }

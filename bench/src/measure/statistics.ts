@@ -18,13 +18,16 @@ export interface Estimate {
 /** Divides the means of values that come in independent pairs. The error is a linear approximation (the delta method). */
 export function ratioOfMeans(values: readonly number[], others: readonly number[]): Estimate {
   const value = mean(values) / mean(others)
-  return { value, error: standardError(values.map((one, i) => one - value * others[i]!)) / mean(others) }
+  return { value, error: standardError(values.map((sample, i) => sample - value * others[i]!)) / mean(others) }
 }
 
 /** The geometric mean of independent, positive estimates. The error is a linear approximation too. */
 export function geometricMean(estimates: readonly Estimate[]): Estimate {
-  const value = Math.exp(mean(estimates.map((one) => Math.log(one.value))))
-  return { value, error: (value * Math.hypot(...estimates.map((one) => one.error / one.value))) / estimates.length }
+  const value = Math.exp(mean(estimates.map((estimate) => Math.log(estimate.value))))
+  return {
+    value,
+    error: (value * Math.hypot(...estimates.map((estimate) => estimate.error / estimate.value))) / estimates.length,
+  }
 }
 
 /** The median; NaN without values. */

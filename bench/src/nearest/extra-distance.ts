@@ -40,7 +40,9 @@ export function scoreDistance(
   const groups = ['IPv6', 'IPv4']
     .flatMap((family) => operators.map((operator) => ({ operator, family })))
     .flatMap(({ operator, family }) => {
-      const members = networks.flatMap((one, i) => (one.operator === operator && one.family === family ? i : []))
+      const members = networks.flatMap((network, i) =>
+        network.operator === operator && network.family === family ? i : [],
+      )
       const scores = Object.values(DEPLOYMENTS).map((set, k) => {
         const extras = members.map((i) => extraKm(networks[i]!, answered[k]![i]!, set))
         return { percent: mean(extras.map((km) => (km > FAR_KM ? 100 : 0))), km: mean(extras) }

@@ -133,7 +133,7 @@ plugins => { metafo => { resources => { ${resources.join('\n')} } } }\n`,
         ...['enable-lua-records=shared', 'cache-ttl=0', 'security-poll-suffix=', `local-address=127.0.0.1:${port}`],
         `lua-health-checks-interval=${intervalS}`,
       ]
-      return { program: 'pdns_server', args: settings.map((one) => `--${one}`) }
+      return { program: 'pdns_server', args: settings.map((setting) => `--${setting}`) }
     })
     return this.#behindResolver({ title, path, places: 1, port })
   }

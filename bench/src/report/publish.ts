@@ -2,7 +2,7 @@ import type { Section } from './section.ts'
 
 /** Why a section must not be published; undefined if it may. A missed goal is a result, and is published. */
 export function findFlaw({ flaw, text, rows }: Section): string | undefined {
-  const broken = [text, ...rows.map((row) => row.join(' | '))].find((one) => /\b(NaN|Infinity|undefined)\b/.test(one))
+  const broken = [text, ...rows.map((row) => row.join(' | '))].find((line) => /\b(NaN|Infinity|undefined)\b/.test(line))
   return flaw ?? (broken && `a figure is missing in "${broken}"`)
 }
 

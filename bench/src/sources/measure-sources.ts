@@ -77,12 +77,12 @@ export async function loadWhileChanging({ generator }: Bench, fleet: SourceFleet
     await pause(SETTLE_MS / 2)
   }
   const costOf = (read: (sample: Sample) => number): Cost => {
-    const quiet = taken.map((one) => read(one.quiet))
-    const changing = taken.map((one) => read(one.changing))
+    const quiet = taken.map((round) => read(round.quiet))
+    const changing = taken.map((round) => read(round.changing))
     return { quiet: median(quiet), changing: median(changing), ratio: median(ratios(changing, quiet)) }
   }
   const sum = (read: (round: (typeof taken)[number]) => number): number =>
-    taken.reduce((all, one) => all + read(one), 0)
+    taken.reduce((all, round) => all + read(round), 0)
   return {
     lost: { changing: sum(({ changing }) => changing.result.lost), quiet: sum(({ quiet }) => quiet.result.lost) },
     sent: sum(({ changing }) => changing.result.sent),

@@ -117,7 +117,7 @@ async function apply(tofu: Tofu, ttl: number, port: number, timed: TimedMessage[
 function describe(runs: readonly [Run, Run], versions: string): Section {
   const [created, changed] = runs
   const slowest = ({ messages }: Run, isUpdate: boolean): string =>
-    messages.reduce((max, one) => (one.isUpdate === isUpdate ? Math.max(max, one.ms) : max), 0).toFixed(0)
+    messages.reduce((max, message) => (message.isUpdate === isUpdate ? Math.max(max, message.ms) : max), 0).toFixed(0)
   const timeouts = ({ messages }: Run): number => messages.filter(({ ms }) => ms >= TIMEOUT_MS).length
   const row = (figure: string, of: (run: Run) => string | number): string[] => [
     figure,

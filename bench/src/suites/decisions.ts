@@ -40,12 +40,12 @@ export const decisions: Suite = async (bench) => {
         { length: bench.rounds },
         () => [microsecondsOf(alone), microsecondsOf(explained)] as const,
       )
-      const ratio = median(rounds.map(([one, both]) => one / both))
+      const ratio = median(rounds.map(([single, both]) => single / both))
       rows.push([
         String(sites),
         String(endpoints),
         family,
-        median(rounds.map(([one]) => one)).toFixed(2),
+        median(rounds.map(([single]) => single)).toFixed(2),
         median(rounds.map(([, both]) => both)).toFixed(2),
         ratio.toFixed(2),
       ])

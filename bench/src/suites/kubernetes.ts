@@ -98,7 +98,7 @@ export const kubernetes: Suite = async ({ folder: outer, say }) => {
       controller.kill()
     }
   } finally {
-    for (const one of origins) one.close().closeAllConnections()
+    for (const origin of origins) origin.close().closeAllConnections()
     const running = programs.filter(({ exitCode, signalCode }) => exitCode === null && signalCode === null)
     await Promise.all(running.map((program) => program.kill('SIGKILL') && once(program, 'exit')))
   }
@@ -131,9 +131,9 @@ the same cores.`,
 
 const addressOf = (i: number): string => `127.1.${i >> 8}.${i & 255}`
 
-async function until(look: () => Promise<unknown>, everyMs: number): Promise<void> {
-  for (const end = performance.now() + 300_000; !(await look().catch(() => false)); await pause(everyMs)) {
-    if (performance.now() > end) throw new Error(`not within 5 minutes: ${look}`)
+async function until(isDone: () => Promise<unknown>, everyMs: number): Promise<void> {
+  for (const end = performance.now() + 300_000; !(await isDone().catch(() => false)); await pause(everyMs)) {
+    if (performance.now() > end) throw new Error(`not within 5 minutes: ${isDone}`)
   }
 }
 

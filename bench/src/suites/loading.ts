@@ -29,9 +29,10 @@ export const loading: Suite = async (bench) => {
   const goal = (what: string, value: number, max: number, unit = ''): number => goals.push({ what, value, max, unit })
   const measure = async (what: string, peer: Peer, records = 2, starts = STARTS): Promise<Cost> => {
     const costs: Cost[] = []
-    for (let i = 0; i < starts; i++) costs.push(await withRecords(bench, peer, records, async (one) => costOf(one)))
-    const seconds = median(costs.map((one) => one.seconds))
-    const megabytes = median(costs.map((one) => one.megabytes))
+    for (let i = 0; i < starts; i++)
+      costs.push(await withRecords(bench, peer, records, async (server) => costOf(server)))
+    const seconds = median(costs.map((cost) => cost.seconds))
+    const megabytes = median(costs.map((cost) => cost.megabytes))
     rows.push([what, peer.name, seconds.toFixed(2), megabytes.toFixed(0)])
     bench.say(`loading: ${rows.at(-1)!.join(', ')}`)
     return { seconds, megabytes }

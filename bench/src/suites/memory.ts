@@ -49,7 +49,7 @@ configuration has ${SMALL.sites} sites, one service with the included map, a few
     rows: [
       row('windrose, small', small),
       row('windrose, small, with an http check', checked),
-      ...before.map((one) => row('the other version, the same', one)),
+      ...before.map((earlier) => row('the other version, the same', earlier)),
       row('gdnsd, small', other),
       row(`windrose, ${MAPS} client maps of ${MAPS - 1} sites, two UDP threads`, maps),
     ],

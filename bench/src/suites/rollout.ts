@@ -80,7 +80,7 @@ the time includes no wait for a probe.`,
       ['queries', whole(sent)],
       [
         'answers of the one revision, and of the other',
-        [...right].map((one) => whole(count((r) => r === one))).join('; '),
+        [...right].map((value) => whole(count((r) => r === value))).join('; '),
       ],
       ['queries lost', whole(lost)],
       ['answers of neither revision', whole(mixed)],

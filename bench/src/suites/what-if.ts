@@ -29,7 +29,7 @@ export const whatIf: Suite = async (bench) => {
     const folder = writeFiles(bench, sites, databases)
     const runs = Array.from({ length: RUNS }, () => run(verb(folder)))
     const inside = runs.map(({ seconds }) => seconds)
-    const whole = median(runs.map((one) => one.whole))
+    const whole = median(runs.map((run) => run.whole))
     rows.push([what, String(sites), median(inside).toFixed(2), Math.max(...inside).toFixed(2), whole.toFixed(2)])
     return median(inside)
   }

@@ -12,7 +12,7 @@ import type { LoadResult } from '../load/load.ts'
 import { SpeedWatch } from '../measure/speed-watch.ts'
 import { untilAnswering } from '../peers/peer.ts'
 import { serveCommand, writeWindroseFiles } from '../peers/windrose.ts'
-import { formatGoals } from '../report/print-section.ts'
+import { formatGoals } from '../report/format-section.ts'
 import { STEERED } from '../suites/workloads.ts'
 import { WORLD, ZONE } from '../world/world.ts'
 import { askOverTcp, type TcpResult } from './tcp-clients.ts'
@@ -108,7 +108,7 @@ const LOST_MS = 5000
 const PAUSE_MS = 200
 
 const sum = (seen: Seen, pick: (result: LoadResult) => number): number =>
-  seen.udp.reduce((all, one) => all + pick(one), 0)
+  seen.udp.reduce((all, result) => all + pick(result), 0)
 const slowest = (seen: Seen): number => Math.max(...seen.udp.map(({ latency }) => latency.max / 1e6))
 
 try {

@@ -35,12 +35,14 @@ async function playRound({ say }: Bench, { servers, originPort }: RunningFleet, 
   })
   const start = performance.now()
   const ends = await Promise.allSettled(
-    states.map((one) => putFiles(servers[(one.team + round) % servers.length]!, one)),
+    states.map((state) => putFiles(servers[(state.team + round) % servers.length]!, state)),
   )
   const failures = ends.filter((end) => end.status === 'rejected')
   for (const { reason } of failures) say(String(reason))
   for (const end = performance.now() + GRACE_MS; ; await pause(50)) {
-    const found = await Promise.all(states.map((one) => Promise.all(servers.map((server) => isInForce(server, one)))))
+    const found = await Promise.all(
+      states.map((state) => Promise.all(servers.map((server) => isInForce(server, state)))),
+    )
     const missing = found.filter((answers) => answers.includes(false)).length
     if (missing === 0 || performance.now() > end)
       return { failed: failures.length, missing, seconds: (performance.now() - start) / 1000 }

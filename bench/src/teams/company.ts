@@ -72,7 +72,7 @@ function servicesAndZone(states: readonly TeamState[]): string {
     }),
   )
   const services = all.length === 0 ? '' : `services:\n${all.map(({ service }) => service).join('')}`
-  const steer = all.length === 0 ? '' : `    steer:\n${all.map((one) => one.steer).join('')}`
+  const steer = all.length === 0 ? '' : `    steer:\n${all.map((service) => service.steer).join('')}`
   return `${services}zones:\n  ${ZONE}:\n    records: zone\n${steer}`
 }
 

@@ -53,8 +53,8 @@ export const probeFlood: Suite = async (bench) => {
     await estate.stop()
   }
   const valuesOf = ({ trials }: typeof calm, key: keyof Trial): number[] => trials.map((trial) => trial[key])
-  const ratioOf = (one: typeof calm): number =>
-    median(valuesOf(one, 'failoverSeconds')) / median(valuesOf(calm, 'failoverSeconds'))
+  const ratioOf = (run: typeof calm): number =>
+    median(valuesOf(run, 'failoverSeconds')) / median(valuesOf(calm, 'failoverSeconds'))
   return {
     title: 'A flood of probes',
     text: `One server runs on one core, and nginx stands for all endpoints on the other. The platform has one service with ten endpoints at each
@@ -65,11 +65,11 @@ Their check has a new TLS connection every ${INTERVAL_MS} ms, so the team asks f
 Then the packet filter silences the platform's first pool, and the flood goes on. Failover is the time until the server answers with another
 site. Each trial has a new server. The figures are medians of ${rounds} trials, with the range in brackets.`,
     columns: ['load', 'probes made a second', 'failover, s', 'against no flood'],
-    rows: rows.map((one) => [
-      one.name,
-      formatSpread(valuesOf(one, 'probesPerSecond'), 0),
-      formatSpread(valuesOf(one, 'failoverSeconds'), 2),
-      ratioOf(one).toFixed(2),
+    rows: rows.map((run) => [
+      run.name,
+      formatSpread(valuesOf(run, 'probesPerSecond'), 0),
+      formatSpread(valuesOf(run, 'failoverSeconds'), 2),
+      ratioOf(run).toFixed(2),
     ]),
     goals: [
       {
@@ -108,10 +108,10 @@ async function runTrial(bench: Bench, estate: Estate, command: string, isFlooded
     await pause(COUNT_MS)
     const probesPerSecond = ((estate.probes - before) * 1000) / COUNT_MS
     // A look returns the answer to the one before.
-    server.look()
+    server.haveLeft()
     await pause(100)
-    if (server.look()[0]) throw new Error('the service has left a healthy pool')
-    const failoverSeconds = await estate.fail('silent', () => secondsUntil('the failover', () => server.look()[0]!))
+    if (server.haveLeft()[0]) throw new Error('the service has left a healthy pool')
+    const failoverSeconds = await estate.fail('silent', () => secondsUntil('the failover', () => server.haveLeft()[0]!))
     return { failoverSeconds, probesPerSecond }
   } finally {
     await server.stop()

@@ -116,6 +116,6 @@ function percentsOf(...kinds: readonly Fault['kind'][]): readonly number[] {
   return [...new Set(percents)]
 }
 
-function bothWays(one: string, other: string): readonly string[] {
-  return [`${one} . ${other}`, `${other} . ${one}`]
+function bothWays(a: string, b: string): readonly string[] {
+  return [`${a} . ${b}`, `${b} . ${a}`]
 }

@@ -16,6 +16,6 @@ export function secondsUntilLeft({ trial, lookMs }: Outcome, { looks }: Seen): n
 /** How often the answers lose the faulty machine, and how often they get it back. */
 export function countMoves(trial: Trial, answers: Answers): { readonly away: number; readonly back: number } {
   const isAway = answers.flatMap((answer) => (answer ? hasLeft(trial, answer) : []))
-  const moves = isAway.filter((one, i) => one !== (isAway[i - 1] ?? false))
-  return { away: moves.filter((one) => one).length, back: moves.filter((one) => !one).length }
+  const moves = isAway.filter((away, i) => away !== (isAway[i - 1] ?? false))
+  return { away: moves.filter((away) => away).length, back: moves.filter((away) => !away).length }
 }

@@ -69,7 +69,7 @@ export function playTrials(batches: readonly Batch[], stage: Stage): Promise<rea
     )
     await until(from + faultMs)
     const before = [...(await Promise.all(rivals.map(({ port }) => lookups.ask(port, trial.name)))), ...(await cached)]
-    return { ...(await watchFault(trial, rivals, stage)), isSpoiled: before.some((one) => hasLeft(trial, one)) }
+    return { ...(await watchFault(trial, rivals, stage)), isSpoiled: before.some((answers) => hasLeft(trial, answers)) }
   }
   return Promise.all(batches.flatMap(({ trials, rivals }) => trials.map((trial) => play(trial, rivals))))
 }

@@ -39,11 +39,14 @@ export function reportTrials(run: Run): Section {
   const each =
     (measure: (outcome: Outcome, seen: Seen) => number): Figure =>
     (title, scene) =>
-      trialsOf(scene).flatMap((one) =>
-        one.seen.flatMap((seen) => (seen.rival.title === title ? measure(one, seen) : [])),
+      trialsOf(scene).flatMap((trial) =>
+        trial.seen.flatMap((seen) => (seen.rival.title === title ? measure(trial, seen) : [])),
       )
   const failing = new Map(
-    HARMFUL.map((scene) => [scene, 100 * mean(trialsOf(scene).flatMap(({ served }) => served.map((one) => +!one)))]),
+    HARMFUL.map((scene) => [
+      scene,
+      100 * mean(trialsOf(scene).flatMap(({ served }) => served.map((isServed) => +!isServed))),
+    ]),
   )
   const exposed = each(exposedShare)
   const failed: Figure = (title, scene) => exposed(title, scene).map((share) => share * failing.get(scene)!)
@@ -73,14 +76,14 @@ export function reportTrials(run: Run): Section {
   const answersOf = (title: string): readonly unknown[] =>
     seenOf(title).flatMap(({ looks, visits }) => [...looks, ...visits])
   const cachedOf = (title: string): readonly unknown[] =>
-    costs.flatMap((one) => (one.title === title ? one.answers : []))
-  const lost = [...titles.flatMap(answersOf), ...titles.flatMap(cachedOf)].filter((one) => !one).length
+    costs.flatMap((cost) => (cost.title === title ? cost.answers : []))
+  const lost = [...titles.flatMap(answersOf), ...titles.flatMap(cachedOf)].filter((isServed) => !isServed).length
   const spoiledSmall = new Set(costs.flatMap(({ trial, isSpoiled }) => (isSpoiled ? trial : [])))
   const spoiled = all.length - outcomes.length + spoiledSmall.size
   const secondsLost: Figure = (title, scene) =>
     costs
-      .filter((one) => one.title === title && one.trial.scene === scene && !spoiledSmall.has(one.trial))
-      .map((one) => one.secondsLost)
+      .filter((cost) => cost.title === title && cost.trial.scene === scene && !spoiledSmall.has(cost.trial))
+      .map((cost) => cost.secondsLost)
   const rows = (what: string, scenes: readonly Scene[], format: (title: string, scene: Scene) => string): string[][] =>
     scenes.map((scene) => [
       `${what}: ${scene.title}`,
@@ -174,7 +177,7 @@ export function flawOfLoad(stallMs: number, busyShare: number): string | undefin
 
 /** A balancer that has crashed would seem never to leave a site. */
 export function flawOfAnswers(title: string, answers: readonly unknown[]): string | undefined {
-  const lost = answers.filter((one) => !one).length
+  const lost = answers.filter((isServed) => !isServed).length
   if (lost <= LOST_MAX * answers.length) return undefined
   return `${title} gave no address for ${lost} of ${answers.length} queries: check that it keeps running`
 }

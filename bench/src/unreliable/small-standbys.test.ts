@@ -36,5 +36,5 @@ test('a shared fault adds to the overload of the standby, and a move before the 
 
 test('a lost query is counted, and moves no user', async () => {
   const { secondsLost, answers } = await play(BURST, (second) => (second === 5 ? undefined : true))
-  expect([secondsLost, answers.filter((one) => !one).length]).toEqual([expect.closeTo(80), 1])
+  expect([secondsLost, answers.filter((answer) => !answer).length]).toEqual([expect.closeTo(80), 1])
 })

@@ -67,7 +67,7 @@ export const unreliableSites: Suite = async ({ folder, against, soakSeconds, say
       const from = performance.now()
       const stage = { origins, lookups, spanMs: 1000 * soakSeconds, ttlsMs }
       const small = batches.find(({ trials }) => trials === SMALL_STANDBYS)
-      const roomy = batches.filter((one) => one !== small)
+      const roomy = batches.filter((batch) => batch !== small)
       const [outcomes, costs] = await Promise.all([
         playTrials(roomy, stage),
         small === undefined ? [] : playSmallStandbys(small, stage),

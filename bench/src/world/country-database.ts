@@ -75,8 +75,8 @@ function collect(
     return
   }
   const length = prefix.length + 1
-  const one = prefix.address.slice()
-  one[prefix.length >> 3]! |= 0x80 >> (prefix.length & 7)
+  const first = prefix.address.slice()
+  first[prefix.length >> 3]! |= 0x80 >> (prefix.length & 7)
   collect(placeMap, placeMap.trie.half(reference, 0), { address: prefix.address, length }, found)
-  collect(placeMap, placeMap.trie.half(reference, 1), { address: one, length }, found)
+  collect(placeMap, placeMap.trie.half(reference, 1), { address: first, length }, found)
 }

@@ -6,7 +6,7 @@ import { exchangeUdp, splitServerAddress } from '@windrose/dns-client'
  * Why the control servers are queried: a target would be down but for their answer, or a cut seems over (verdict); one has just
  * failed or recovered (change); targets are still down (trouble); or this agent is cut off (cut).
  */
-export type Need = 'verdict' | 'change' | 'trouble' | 'cut'
+export type ControlReason = 'verdict' | 'change' | 'trouble' | 'cut'
 
 /**
  * Decides which control servers (DNS servers outside) are queried, and when, to find out whether the network works. Times are
@@ -39,7 +39,7 @@ export class ControlRounds {
   }
 
   /** Starts a round if one is due. Returns the control servers to query, one after another until one answers. */
-  begin(need: Need | undefined, now: number): readonly string[] {
+  begin(need: ControlReason | undefined, now: number): readonly string[] {
     // Until a control server has answered once, query them regularly. Otherwise a failure could mean that they never answer at
     // all.
     const everyMs = need === undefined ? (this.isUntested ? LEARN_MS : Number.POSITIVE_INFINITY) : EVERY_MS[need]
@@ -72,7 +72,7 @@ const ASKED_MAX = 3
 /** Limits the average to one round in 10 s. Unused rounds are saved. Errors that take nothing down can use them up, so a verdict needs none. */
 const EARN_MS = 10_000
 const BUDGET = 100
-const EVERY_MS: Readonly<Record<Need, number>> = { verdict: 1000, change: 1000, trouble: 20_000, cut: 10_000 }
+const EVERY_MS: Readonly<Record<ControlReason, number>> = { verdict: 1000, change: 1000, trouble: 20_000, cut: 10_000 }
 /** Interval while there are no failures and no control server has ever answered. */
 const LEARN_MS = 600_000
 

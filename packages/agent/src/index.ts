@@ -16,8 +16,8 @@ export type {
   SampleListener,
 } from './prober-types.ts'
 export type { ProbeHooks } from './probes/probing.ts'
-export { type Authority, readAuthorities } from './probes/tls/authorities.ts'
-export { buildChain, commonNameOf, readSent } from './probes/tls/certificate-chain.ts'
+export { type Authority, readPemAuthorities } from './probes/tls/authorities.ts'
+export { buildChain, commonNameOf, readSentCertificates } from './probes/tls/certificate-chain.ts'
 export { DURATION_BOUNDS_MS, type DurationCounts } from './schedule/duration-histogram.ts'
-export type { Behind } from './schedule/real-intervals.ts'
+export type { LateCheck } from './schedule/real-intervals.ts'
 export { ALONE, type Turn } from './schedule/turns.ts'

@@ -34,7 +34,13 @@ test('a prober waits for the other sites if its own firewall refuses the queries
 
 /** The positions of the targets that a process at fra probes. A later one has responded later. */
 function probed(...written) {
-  const targets = written.map((one, id) => ({ id, site: 'iad', address: '10.0.0.1', check: { type: 'tcp' }, ...one }))
+  const targets = written.map((fields, id) => ({
+    id,
+    site: 'iad',
+    address: '10.0.0.1',
+    check: { type: 'tcp' },
+    ...fields,
+  }))
   const details = new Map(targets.map(({ id, kind }) => [id, { latest: { kind }, times: { passedAt: id } }]))
   const probe = jest.fn(async () => WELL)
   new OtherSites({ vantage: 'fra', targets, details, probe }).stop()

@@ -125,13 +125,13 @@ test('a name takes 15 bytes for each target, waits for a late target, and is dro
 })
 
 test('a name goes to the twin that replaces its target, and not to a target that runs beside it', () => {
-  const [one, beside, twin] = [7, 8, 9].map((rise) => targetOf({ rise }))
+  const [first, beside, twin] = [7, 8, 9].map((rise) => targetOf({ rise }))
   const before = new PassedHosts(realClock)
-  before.take(one, PASS)
-  const after = new PassedHosts(realClock, before.memory(byId([beside, one])))
-  after.setTargets(byId([beside, one]), new Map())
-  after.setTargets(byId([beside, twin]), new Map([[twin.id, one]]))
-  expect([one, beside, twin].map(({ id }) => after.get(id)?.host)).toEqual([undefined, undefined, NAME])
+  before.take(first, PASS)
+  const after = new PassedHosts(realClock, before.memory(byId([beside, first])))
+  after.setTargets(byId([beside, first]), new Map())
+  after.setTargets(byId([beside, twin]), new Map([[twin.id, first]]))
+  expect([first, beside, twin].map(({ id }) => after.get(id)?.host)).toEqual([undefined, undefined, NAME])
 })
 
 test('only a change of name asks for a new save', () => {

@@ -3,7 +3,7 @@ import { createServer } from 'node:net'
 import {
   CHECK_DEFAULTS,
   type Check,
-  listTargets,
+  createTargetList,
   makeProbeTarget,
   type ProbeTarget,
   PUSH_TIMING,
@@ -68,66 +68,66 @@ async function until(happened: () => boolean): Promise<void> {
 
 /** `up: connected`, or `(down): connection refused` while the prober is cut off. */
 function stateOf(prober: Prober, { id }: ProbeTarget): string {
-  const list = listTargets([id])
+  const list = createTargetList([id])
   const state = ['none', 'up', 'down', 'failing'][prober.states(list)[0]!]
   return `${prober.isCut ? `(${state})` : state}: ${prober.detail(list.ids[0]!)?.reason}`
 }
 
 describe('a prober', () => {
   test('notices when a server is up, dies and comes back, and reports each change', async () => {
-    const one = target(await serve(() => undefined))
+    const probed = target(await serve(() => undefined))
     const changes: string[] = []
-    const prober = start({ onStateChange: () => changes.push(stateOf(prober, one)) })
-    prober.setTargets([one], [await control()])
-    await until(() => stateOf(prober, one) === 'up: connected')
+    const prober = start({ onStateChange: () => changes.push(stateOf(prober, probed)) })
+    prober.setTargets([probed], [await control()])
+    await until(() => stateOf(prober, probed) === 'up: connected')
     await close()
-    await until(() => stateOf(prober, one) === 'down: connection refused')
+    await until(() => stateOf(prober, probed) === 'down: connection refused')
     const again = createServer()
-    await listen(again, '127.0.0.1', (one.check as { port: number }).port)
-    await until(() => stateOf(prober, one) === 'up: connected')
+    await listen(again, '127.0.0.1', (probed.check as { port: number }).port)
+    await until(() => stateOf(prober, probed) === 'up: connected')
     // A counted probe is announced too, and leaves the state as it is.
-    const states = changes.filter((one, i) => one !== changes[i - 1])
+    const states = changes.filter((state, i) => state !== changes[i - 1])
     expect(states).toEqual(['up: connected', 'failing: connected', 'down: connection refused', 'up: connected'])
   })
 
   test('a prober that loses its network is cut off but still shows what it sees; a new one continues from its saved state', async () => {
     const outside = await control()
-    const one = target(await serve(() => undefined))
+    const probed = target(await serve(() => undefined))
     const prober = start()
-    prober.setTargets([one], [outside])
-    await until(() => stateOf(prober, one) === 'up: connected' && prober.memory()!.control.length === 1)
+    prober.setTargets([probed], [outside])
+    await until(() => stateOf(prober, probed) === 'up: connected' && prober.memory()!.control.length === 1)
     endControls()
     await close()
-    await until(() => stateOf(prober, one) === '(down): connection refused')
+    await until(() => stateOf(prober, probed) === '(down): connection refused')
     const next = start({ memory: JSON.parse(JSON.stringify(prober.memory())) })
-    next.setTargets([one], [outside])
-    await until(() => stateOf(next, one) === '(down): connection refused')
-    next.setTargets([one], [])
-    await until(() => stateOf(next, one) === 'down: connection refused')
+    next.setTargets([probed], [outside])
+    await until(() => stateOf(next, probed) === '(down): connection refused')
+    next.setTargets([probed], [])
+    await until(() => stateOf(next, probed) === 'down: connection refused')
   })
 
   test('reports again as soon as a lost target answers', async () => {
-    const one = target(await serve(() => undefined))
+    const probed = target(await serve(() => undefined))
     const prober = start()
-    prober.setTargets([one], [await control()])
-    await until(() => stateOf(prober, one) === 'up: connected' && prober.memory()!.control.length > 0)
+    prober.setTargets([probed], [await control()])
+    await until(() => stateOf(prober, probed) === 'up: connected' && prober.memory()!.control.length > 0)
     endControls()
     await close()
     await until(() => prober.isCut)
     const again = createServer()
-    await listen(again, '127.0.0.1', (one.check as { port: number }).port)
-    await until(() => stateOf(prober, one) === 'up: connected')
+    await listen(again, '127.0.0.1', (probed.check as { port: number }).port)
+    await until(() => stateOf(prober, probed) === 'up: connected')
   })
 
   test('a prober is inconclusive about a target after a pause in which it could have missed the answer', async () => {
-    const one = target(await serve(() => undefined), {
+    const probed = target(await serve(() => undefined), {
       expect: 'never',
       timeoutMs: 100,
       intervalMs: 60_000,
     } as Partial<Check>)
     const results: string[] = []
     const prober = start({ onResult: (_, { outcome, reason }) => results.push(`${outcome}: ${reason}`) })
-    prober.setTargets([one], [])
+    prober.setTargets([probed], [])
     await until(() => prober.stats().running === 1)
     const wakesUpAt = performance.now() + 300
     while (performance.now() < wakesUpAt);
@@ -144,7 +144,7 @@ describe('a prober', () => {
     prober.setTargets([kept, removed], [])
     await until(() => stateOf(prober, kept) === 'up: connected' && stateOf(prober, removed) === 'up: connected')
     prober.setTargets([kept, added], [])
-    expect([kept, removed, added].map((one) => stateOf(prober, one))).toEqual([
+    expect([kept, removed, added].map((probed) => stateOf(prober, probed))).toEqual([
       'up: connected',
       'none: undefined',
       'none: undefined',
@@ -153,9 +153,9 @@ describe('a prober', () => {
   })
 
   test('runs only one probe at a time for a server that hangs, and leaves nothing open when it stops', async () => {
-    const one = target(await serve(() => undefined), { expect: 'never' } as Partial<Check>)
+    const probed = target(await serve(() => undefined), { expect: 'never' } as Partial<Check>)
     const prober = start()
-    prober.setTargets([one], [])
+    prober.setTargets([probed], [])
     await until(() => prober.stats().skipped.still_running > 1)
     expect(prober.stats().running).toBe(1)
     await prober.stop()
@@ -164,13 +164,13 @@ describe('a prober', () => {
   })
 
   test('uses the fast interval until the state of the target has changed', async () => {
-    const one = target(await serve(() => undefined), { intervalMs: 60_000, fastIntervalMs: 20 })
+    const probed = target(await serve(() => undefined), { intervalMs: 60_000, fastIntervalMs: 20 })
     const prober = start({
-      memory: { seenUp: [one.address], control: [], list: listTargets([one.id]).hash, words: 'Ag==' },
+      memory: { seenUp: [probed.address], control: [], list: createTargetList([probed.id]).hash, words: 'Ag==' },
     })
-    prober.setTargets([one], [])
-    expect(stateOf(prober, one)).toBe('down: undefined')
-    await until(() => stateOf(prober, one) === 'up: connected')
+    prober.setTargets([probed], [])
+    expect(stateOf(prober, probed)).toBe('down: undefined')
+    await until(() => stateOf(prober, probed) === 'up: connected')
   })
 
   test('a prober does not probe targets with push checks', () => {
@@ -187,7 +187,7 @@ describe('a prober', () => {
     const targets = Array.from({ length: 1000 }, (_, i) => target(port, { intervalMs: 60_000 + i }))
     const prober = start()
     prober.setTargets(targets, [])
-    const list = listTargets(targets.map(({ id }) => id))
+    const list = createTargetList(targets.map(({ id }) => id))
     await until(() => prober.states(list).every((state) => state === 1))
     expect(Object.values(prober.stats().skipped)).toEqual([0, 0, 0, 0])
   })

@@ -39,9 +39,9 @@ class Place {
   review(times = 1): void {
     for (let i = 0; i < times; i++) {
       this.now += INTERVAL_MS
-      for (const one of this.targets) {
-        const outcome = this.isOnline && !this.dead.has(one.address) ? 'success' : 'failure'
-        this.reporter.take(one, { outcome, kind: 'silent', durationMs: 1 }, this.now)
+      for (const probed of this.targets) {
+        const outcome = this.isOnline && !this.dead.has(probed.address) ? 'success' : 'failure'
+        this.reporter.take(probed, { outcome, kind: 'silent', durationMs: 1 }, this.now)
         this.ask()
       }
       this.ask()
@@ -52,7 +52,10 @@ class Place {
     const asked = this.reporter.beginRound(this.now)
     if (asked.length === 0) return
     this.rounds.push({ at: this.now, asked })
-    this.reporter.endRound(this.isOnline ? asked.find((one) => this.answering.includes(one)) : undefined, this.now)
+    this.reporter.endRound(
+      this.isOnline ? asked.find((control) => this.answering.includes(control)) : undefined,
+      this.now,
+    )
   }
 
   /** `U` up, `D` down, `f` failing, `.` unknown; in brackets while cut off. */
@@ -251,10 +254,10 @@ describe('a witness that is cut off', () => {
     place.probe(targets)
     place.review(2)
     place.isOnline = false
-    const take = (one: ProbeTarget, outcome: 'success' | 'failure', times = 1) => {
+    const take = (probed: ProbeTarget, outcome: 'success' | 'failure', times = 1) => {
       for (let i = 0; i < times; i++) {
         place.now += 100
-        place.reporter.take(one, { outcome, durationMs: 1 }, place.now)
+        place.reporter.take(probed, { outcome, durationMs: 1 }, place.now)
       }
       place.ask()
     }
@@ -300,7 +303,7 @@ test('a probe that was under way while the own network returned confirms no fail
 test('a target that was up before a restart and fails after it is probed at the fast interval; one that never worked is not', () => {
   const reporter = new Reporter({ seenUp: [a.address], control: [], list: '', words: '' })
   reporter.setTargets([a, b], [], 0)
-  for (const one of [a, b]) reporter.take(one, { outcome: 'failure', durationMs: 1 }, 1)
+  for (const probed of [a, b]) reporter.take(probed, { outcome: 'failure', durationMs: 1 }, 1)
   expect([a, b].map(({ id }) => reporter.isInTransition(id))).toEqual([true, false])
 })
 

@@ -1,10 +1,10 @@
 import {
   applyResult,
   type Check,
+  createTargetList,
   detectionMs,
   isInTransition,
   isUpState,
-  listTargets,
   type ProbeResult,
   type ProbeTarget,
   packStates,
@@ -13,7 +13,7 @@ import {
   UNSEEN,
   unpackStates,
 } from '@windrose/health'
-import { ControlRounds, type Need } from './control-rounds.ts'
+import { type ControlReason, ControlRounds } from './control-rounds.ts'
 
 /**
  * Decides what one agent reports about all targets, without sockets and timers. Times are milliseconds of one monotonic clock.
@@ -214,7 +214,7 @@ export class Reporter {
     if (!this.#isCut && (this.#hasRecovery || this.#doubtedAt > this.#clearedAt))
       return this.#controls.begin('verdict', now)
     const hasChanged = this.#isCut ? this.#hasRecovery : this.#changedAt > this.#clearedAt
-    const need: Need | undefined = hasChanged
+    const need: ControlReason | undefined = hasChanged
       ? 'change'
       : this.#isCut
         ? 'cut'
@@ -242,7 +242,7 @@ export class Reporter {
   }
 
   memory(): ReporterMemory {
-    const { hash, ids } = listTargets(this.#tracked.keys())
+    const { hash, ids } = createTargetList(this.#tracked.keys())
     // While cut off, targets that seem down must be checked again after a restart.
     const stateOf = (state: TargetState): TargetState =>
       this.#isCut && state === TargetState.down ? TargetState.none : state
@@ -314,7 +314,7 @@ export class Reporter {
     if (memory === undefined || ids.length === 0) return NOTHING
     this.#memory = undefined
     if (memory.down !== undefined) return new Set(memory.down)
-    const list = listTargets(ids)
+    const list = createTargetList(ids)
     const states = list.hash === memory.list ? unpackStates(memory.words, list.ids.length) : undefined
     return new Set(list.ids.filter((_, position) => states?.[position] === TargetState.down))
   }

@@ -1,4 +1,11 @@
-import { addToScore, type FailureScore, failureIn, type Pace, type Sample, type SampleCount } from '@windrose/health'
+import {
+  addToScore,
+  type FailureScore,
+  failureIn,
+  type SampleCount,
+  type SampleOutcome,
+  type SamplePace,
+} from '@windrose/health'
 import type { Timing } from '@windrose/system'
 
 /** What `Scores` keeps across a restart. */
@@ -34,7 +41,7 @@ export class Scores {
    * Returns whether the score or the count has changed. While a target `isCompared`, all its samples count as quick ones: their load may
    * be what fails the regular probes, so these confirm nothing.
    */
-  add(id: string, sample: Sample, pace: Pace, isCompared = false): boolean {
+  add(id: string, sample: SampleOutcome, pace: SamplePace, isCompared = false): boolean {
     const before = this.#scores.get(id)
     const score = addToScore(before, sample, isCompared ? 'quick' : pace)
     if (score !== undefined) this.#scores.set(id, score)

@@ -6,13 +6,13 @@ import { QueryLog, type QueryLogSettings } from './query-log/query-log.ts'
 import { type AnswerUpdate, MainRelay } from './relay/main-relay.ts'
 import { HeldSockets } from './sockets/held-sockets.ts'
 import type { AnsweringThread } from './supervisor/answering-thread.ts'
-import { type CountedLoad, nameLoad } from './supervisor/thread-load.ts'
+import { type CountedLoad, labelLoadCells } from './supervisor/thread-load.ts'
 import { ThreadSupervisor } from './supervisor/thread-supervisor.ts'
 import { superviseTcp } from './tcp/supervise-tcp.ts'
 import { TcpSockets } from './tcp/tcp-sockets.ts'
 import type { ListenAddress, TcpLimits } from './threads/thread-data.ts'
 import { WorkerCell } from './threads/worker-cells.ts'
-import { type CountedQuestions, nameQuestions } from './traffic/counted-questions.ts'
+import { type CountedQuestions, labelQuestionCells } from './traffic/counted-questions.ts'
 import type { QuerySample } from './traffic/thread-samples.ts'
 import type { Transport, TransportStatus } from './transport/transport.ts'
 
@@ -117,7 +117,7 @@ export async function startAnswering(options: AnsweringOptions): Promise<Answeri
     onEvent({ kind: 'query_log_failed', thread: 'query-log', message }),
   )
   const sum = (cellsOf: (thread: AnsweringThread) => Float64Array): Float64Array =>
-    threads.map(cellsOf).reduce((all, one) => all.map((cell, i) => cell + one[i]!))
+    threads.map(cellsOf).reduce((all, cells) => all.map((cell, i) => cell + cells[i]!))
   return {
     addresses: addresses.filter(({ proxies }) => proxies === undefined),
     get transport() {
@@ -129,12 +129,12 @@ export async function startAnswering(options: AnsweringOptions): Promise<Answeri
     },
     threads: () => threads.map((thread) => statusOf(thread, udp.kernelDrops(thread))),
     load: () =>
-      nameLoad(
+      labelLoadCells(
         snapshots.sent,
         sum((thread) => thread.readLoad()),
       ),
     questions: () =>
-      nameQuestions(
+      labelQuestionCells(
         snapshots.sent,
         sum((thread) => thread.readQuestions()),
         sum(({ counters }) => counters),

@@ -29,10 +29,10 @@ export {
   sendWithSockets,
 } from './sockets/pass-sockets.ts'
 export type { CountedLoad } from './supervisor/thread-load.ts'
-export { nameLoad } from './supervisor/thread-load.ts'
+export { labelLoadCells } from './supervisor/thread-load.ts'
 export { descriptorOf } from './tcp/bound-client-memory.ts'
 export { sign } from './threads/sign.ts'
-export { nameQuestions } from './traffic/counted-questions.ts'
+export { labelQuestionCells } from './traffic/counted-questions.ts'
 export type { QuerySample } from './traffic/thread-samples.ts'
 export { copyRecords } from './transfer/copy-records.ts'
 export { type ReceivedZone, receiveZone } from './transfer/receive-zone.ts'

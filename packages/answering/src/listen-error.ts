@@ -1,4 +1,4 @@
-import { isWildcard } from '@windrose/ip'
+import { isUnspecifiedAddress } from '@windrose/ip'
 import type { ListenAddress } from './threads/thread-data.ts'
 
 /** Error for an address on which the server cannot listen. It states why, and what to do. */
@@ -21,7 +21,7 @@ export function formatListenAddress({ address, family, port }: ListenAddress): s
 
 function explain(code: string, { address, port }: ListenAddress): string {
   // One address is enough to be in the way of all: on Ubuntu 127.0.0.53, of systemd-resolved.
-  const other = isWildcard(address) ? "list this machine's own addresses in" : 'choose another port with'
+  const other = isUnspecifiedAddress(address) ? "list this machine's own addresses in" : 'choose another port with'
   switch (code) {
     case 'EADDRINUSE':
       return `address already in use (EADDRINUSE); stop it, or ${other} "listen". "ss -lunpt sport = :${port}" names it`

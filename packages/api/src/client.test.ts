@@ -1,8 +1,8 @@
-import { type ApiRequest, type CallOptions, createClient } from './client.ts'
+import { type ApiRequest, type CallOptions, createApiClient } from './client.ts'
 
 function record() {
   const calls: { request: ApiRequest; options: CallOptions }[] = []
-  const client = createClient(async (request, options) => {
+  const client = createApiClient(async (request, options) => {
     calls.push({ request, options })
     return { calls: calls.length }
   })

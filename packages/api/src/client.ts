@@ -15,7 +15,7 @@ export interface CallOptions {
 }
 
 /** Sends a request, and resolves with the parsed body of the response. Rejects unless the status is a success. */
-export type Transport<Options extends CallOptions = CallOptions> = (
+export type ApiTransport<Options extends CallOptions = CallOptions> = (
   request: ApiRequest,
   options: Partial<Options>,
 ) => Promise<unknown>
@@ -41,8 +41,8 @@ type CallArguments<Key extends RouteKey, Options> =
     : [input: Input<Key>, options?: Options]
 
 /** Creates a client that sends its requests with `transport`. */
-export function createClient<Options extends CallOptions = CallOptions>(
-  transport: Transport<Options>,
+export function createApiClient<Options extends CallOptions = CallOptions>(
+  transport: ApiTransport<Options>,
 ): ApiClient<Options> {
   return {
     call: async <Key extends CallableKey>(key: Key, ...[input = {}, options]: [input?: object, options?: Options]) =>

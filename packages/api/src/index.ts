@@ -12,27 +12,27 @@ export {
   type ApiRequest,
   type CallableKey,
   type CallOptions,
-  createClient,
+  createApiClient,
   FALLBACKS_MAX,
 } from './client.ts'
 export { EARLY_HEADERS, readLateOutcome } from './early-headers.ts'
 export { fitsLimit } from './fits-limit.ts'
 export { composeOpenApi } from './openapi.ts'
 export {
+  type AlertKind,
   isKind,
   KINDS,
-  type Kind,
   NOTE_KINDS,
   type NoteKind,
   PROBLEM_KINDS,
   PROBLEMS,
   type ProblemKind,
-  remedyOf,
+  problemRemedy,
   type Severity,
   seeRemedies,
 } from './problems.ts'
-export { readRequest } from './read-request.ts'
-export type { Route } from './route.ts'
+export { parseRequest } from './read-request.ts'
+export type { RouteSpec } from './route.ts'
 export type { AlertsBody } from './routes/alerts.ts'
 export type { AvailabilityBody, AvailabilityDaysBody, AvailabilityFiguresBody } from './routes/availability.ts'
 export type { ChallengeBody, ChallengesBody } from './routes/challenges.ts'

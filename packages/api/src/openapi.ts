@@ -1,7 +1,7 @@
 import * as z from 'zod'
 import { hasBody } from './client.ts'
 import { EARLY_HEADERS } from './early-headers.ts'
-import { NAMED_SCHEMAS, type Route } from './route.ts'
+import { NAMED_SCHEMAS, type RouteSpec } from './route.ts'
 import { ROUTES } from './routes.ts'
 
 type Json = Readonly<Record<string, unknown>>
@@ -13,7 +13,7 @@ export function composeOpenApi(version: string): Json {
   const { schemas } = z.toJSONSchema(named, { ...OPTIONS, uri: schemaUri })
   for (const schema of Object.values(schemas)) delete schema.$id
   const paths: Record<string, Json> = {}
-  for (const [key, route] of Object.entries<Route>(ROUTES)) {
+  for (const [key, route] of Object.entries<RouteSpec>(ROUTES)) {
     const [method = '', path = ''] = key.split(' ')
     const output = route.output()
     const id = named.get(output)?.id
@@ -55,7 +55,7 @@ const OPTIONS: z.core.ToJSONSchemaParams = {
   },
 }
 
-function describeRequest(method: string, path: string, { input, inQuery = [] }: Route): Json {
+function describeRequest(method: string, path: string, { input, inQuery = [] }: RouteSpec): Json {
   if (input === undefined) return {}
   const { properties = {}, required = [] } = z.toJSONSchema(input, { io: 'input' })
   const isInPath = (name: string): boolean => path.includes(`{${name}}`)
@@ -71,7 +71,7 @@ function describeRequest(method: string, path: string, { input, inQuery = [] }: 
 
 function describeAnswers(
   method: string,
-  { role, output, type = 'application/json', statuses = [200], errors = [] }: Route,
+  { role, output, type = 'application/json', statuses = [200], errors = [] }: RouteSpec,
   schema: Json,
 ): Json {
   const needsRole = role !== undefined

@@ -260,13 +260,13 @@ export type ProblemKind = keyof typeof PROBLEMS
 /** The name of a kind of note. */
 export type NoteKind = keyof typeof NOTES
 /** The name of any kind of problem, note or incident. */
-export type Kind = ProblemKind | NoteKind | keyof typeof INCIDENTS
+export type AlertKind = ProblemKind | NoteKind | keyof typeof INCIDENTS
 
 /**
  * The rules of every kind. It is the one table that `status`, a team's view, tickets and pages read. A test holds the Prometheus rules to
  * it.
  */
-export const KINDS: Readonly<Record<Kind, KindRules>> = { ...PROBLEMS, ...NOTES, ...INCIDENTS }
+export const KINDS: Readonly<Record<AlertKind, KindRules>> = { ...PROBLEMS, ...NOTES, ...INCIDENTS }
 
 /** The names of all kinds of problem. */
 export const PROBLEM_KINDS = Object.keys(PROBLEMS) as readonly ProblemKind[]
@@ -274,12 +274,12 @@ export const PROBLEM_KINDS = Object.keys(PROBLEMS) as readonly ProblemKind[]
 export const NOTE_KINDS = Object.keys(NOTES) as readonly NoteKind[]
 
 /** Whether this release knows a kind. A later one may have more. */
-export function isKind(name: string): name is Kind {
+export function isKind(name: string): name is AlertKind {
   return Object.hasOwn(KINDS, name)
 }
 
 /** What to do about a kind of problem; undefined for a kind of a later release. */
-export function remedyOf(kind: string): string | undefined {
+export function problemRemedy(kind: string): string | undefined {
   return PROBLEMS[kind as ProblemKind]?.remedy
 }
 

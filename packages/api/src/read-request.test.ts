@@ -1,5 +1,5 @@
-import { readRequest } from './read-request.ts'
-import type { Route } from './route.ts'
+import { parseRequest } from './read-request.ts'
+import type { RouteSpec } from './route.ts'
 import { ROUTES, type RouteKey } from './routes.ts'
 
 const DRAIN = { target: 'fra', action: 'drain', reason: 'kernel update', author: 'alice' }
@@ -55,10 +55,10 @@ const cases = Object.entries(refusals).flatMap(([key, list]) =>
 )
 
 test.each(cases)('%s refuses %j and says what is expected', (key, sent, problem) => {
-  expect(readRequest((ROUTES[key] as Route).input!, sent)).toEqual({ problem: expect.stringContaining(problem) })
+  expect(parseRequest((ROUTES[key] as RouteSpec).input!, sent)).toEqual({ problem: expect.stringContaining(problem) })
 })
 
 test('a reason cannot forge a line in logs and tables', () => {
-  const read = readRequest(ROUTES['POST /api/v1/overrides'].input, { ...DRAIN, reason: ' a\nb\u001b[31m ' })
+  const read = parseRequest(ROUTES['POST /api/v1/overrides'].input, { ...DRAIN, reason: ' a\nb\u001b[31m ' })
   expect(read).toEqual({ value: expect.objectContaining({ reason: 'a b [31m', dryRun: false }) })
 })

@@ -3,7 +3,7 @@ import type * as z from 'zod'
 import { toDotPath } from 'zod/v4/core'
 
 /** Reads a request by its schema. If it is invalid, returns one sentence that says why. */
-export function readRequest<Schema extends z.ZodObject>(
+export function parseRequest<Schema extends z.ZodObject>(
   schema: Schema,
   sent: object,
 ): { readonly value: z.output<Schema> } | { readonly problem: string } {

@@ -2,7 +2,7 @@ import type { Role } from '@windrose/system'
 import type * as z from 'zod'
 
 /** All that the server, its clients and the OpenAPI document know about a route. */
-export interface Route {
+export interface RouteSpec {
   readonly summary: string
   /** The role that a caller needs; undefined if anyone may call. */
   readonly role: Role | undefined
@@ -35,7 +35,7 @@ export interface Route {
 }
 
 /** Routes by method and path. The last parameter of a path may contain slashes. */
-export type Routes = Readonly<Record<`${Method} /${string}`, Route>>
+export type RouteTable = Readonly<Record<`${Method} /${string}`, RouteSpec>>
 
 /** The methods of HTTP that routes use. */
 export type Method = 'GET' | 'POST' | 'PUT' | 'DELETE'
@@ -47,13 +47,13 @@ export type Method = 'GET' | 'POST' | 'PUT' | 'DELETE'
 export type LazySchema = () => z.ZodType
 
 /** The type of a response, with read-only fields. */
-export type BodyOf<Schema extends LazySchema> = Unchanged<z.output<ReturnType<Schema>>>
+export type BodyOf<Schema extends LazySchema> = DeepReadonly<z.output<ReturnType<Schema>>>
 
 /** The type of a request as a client writes it; fields with defaults are optional. */
-export type Sent<Schema extends z.ZodType> = Unchanged<z.input<Schema>>
+export type RequestOf<Schema extends z.ZodType> = DeepReadonly<z.input<Schema>>
 
 /** A type with read-only fields at every level. */
-export type Unchanged<T> = { readonly [Key in keyof T]: Unchanged<T[Key]> }
+export type DeepReadonly<T> = { readonly [Key in keyof T]: DeepReadonly<T[Key]> }
 
 /** The components of the OpenAPI document, by name. `named` adds to them. */
 export const NAMED_SCHEMAS = new Map<string, LazySchema>()

@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import * as z from 'zod'
-import { named, type Route } from './route.ts'
+import { named, type RouteSpec } from './route.ts'
 import { ROUTES } from './routes.ts'
 
-test.each(Object.entries<Route>(ROUTES))(
+test.each(Object.entries<RouteSpec>(ROUTES))(
   'the input of %s has every field that its path or its query names',
   (key, { input, inQuery = [] }) => {
     const inPath = [...key.matchAll(/\{(\w+)\}/g)].map(([, name]) => name)

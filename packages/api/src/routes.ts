@@ -1,5 +1,5 @@
 import type * as z from 'zod'
-import type { BodyOf, Sent } from './route.ts'
+import type { BodyOf, RequestOf } from './route.ts'
 import { ALERT_ROUTES } from './routes/alerts.ts'
 import { AVAILABILITY_ROUTES } from './routes/availability.ts'
 import { CHALLENGE_ROUTES } from './routes/challenges.ts'
@@ -58,7 +58,7 @@ export type RouteKey = keyof Rows
 
 /** The request as a client writes it; fields with defaults are optional. */
 export type Input<Key extends RouteKey> =
-  Rows[Key] extends WithInput<infer Schema> ? OrUndefined<Sent<Schema>> : NoInput
+  Rows[Key] extends WithInput<infer Schema> ? OrUndefined<RequestOf<Schema>> : NoInput
 
 /** The request as the server reads it. */
 export type ParsedInput<Key extends RouteKey> = Rows[Key] extends WithInput<infer Schema> ? z.output<Schema> : NoInput

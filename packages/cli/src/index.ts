@@ -5,8 +5,8 @@
  * when one of its verbs is used.
  */
 
-export { failureOf, ResponseLost } from './client/request-failures.ts'
-export { deploy } from './deploy/deploy-steps.ts'
+export { ResponseLost, responseFailure } from './client/request-failures.ts'
+export { runDeploySteps } from './deploy/deploy-steps.ts'
 export type { Pipeline } from './pipeline/pipeline.ts'
 export { createProgram } from './program.ts'
 export { run } from './run.ts'

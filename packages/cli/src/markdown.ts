@@ -1,15 +1,17 @@
 /** A Markdown list of plain texts. */
-export function list(items: readonly string[]): string {
-  return items.map((item) => `* ${plain(item)}`).join('\n')
+export function markdownList(items: readonly string[]): string {
+  return items.map((item) => `* ${escapeMarkdown(item)}`).join('\n')
 }
 
 /** A Markdown table of plain texts; empty if it has no rows. */
-export function grid(headings: readonly string[], rows: readonly (readonly string[])[]): string {
+export function markdownTable(headings: readonly string[], rows: readonly (readonly string[])[]): string {
   if (rows.length === 0) return ''
-  return [headings, headings.map(() => '---'), ...rows].map((row) => `| ${row.map(plain).join(' | ')} |`).join('\n')
+  return [headings, headings.map(() => '---'), ...rows]
+    .map((row) => `| ${row.map(escapeMarkdown).join(' | ')} |`)
+    .join('\n')
 }
 
 /** Escapes a text for Markdown. Names and reasons come from users, and must not become markup. */
-export function plain(text: string): string {
+export function escapeMarkdown(text: string): string {
   return text.replace(/[\\`*_[\]<>|&~$]/g, '\\$&')
 }

@@ -1,9 +1,9 @@
 import { allCommands, createProgram } from './program.ts'
-import { pathOf } from './verbs/define-verb.ts'
-import { GROUPS } from './verbs/groups.ts'
+import { commandPath } from './verbs/define-verb.ts'
+import { VERB_GROUPS } from './verbs/groups.ts'
 
 const commands = () => allCommands(createProgram())
-const nameOf = (command) => pathOf(command).slice(1).join(' ')
+const nameOf = (command) => commandPath(command).slice(1).join(' ')
 const VERBS = commands().map(nameOf)
 
 function helpOf(verb: string): string {
@@ -39,7 +39,7 @@ test('an example with an unknown option or without an argument would not pass', 
 })
 
 test('every verb is in one group', () => {
-  const grouped = GROUPS.flatMap(({ verbs }) => verbs.map(({ name }) => name))
+  const grouped = VERB_GROUPS.flatMap(({ verbs }) => verbs.map(({ name }) => name))
   expect([...new Set(grouped)]).toEqual(VERBS.filter((verb) => /^\S+$/.test(verb)))
 })
 
@@ -52,7 +52,7 @@ test('no option of a verb hides an argument of the same name in its input', () =
 
 test('the first help lists the verbs under their headings, each in one line of 80 columns', () => {
   const sections = helpOf('').split('\n\n')
-  for (const { heading, verbs } of GROUPS) {
+  for (const { heading, verbs } of VERB_GROUPS) {
     const rows = sections.find((section) => section.startsWith(heading))!.split('\n')
     expect(rows.slice(1).map((row) => row.trim().split(' ')[0])).toEqual(verbs.map(({ name }) => name))
   }
@@ -62,7 +62,7 @@ test('every argument and option of every verb is explained', () => {
   const bare = commands().flatMap((command) =>
     [...command.registeredArguments, ...command.options]
       .filter(({ description }) => description === '')
-      .map((one) => `${nameOf(command)}: ${one.name()}`),
+      .map((argument) => `${nameOf(command)}: ${argument.name()}`),
   )
   expect(bare).toEqual([])
 })

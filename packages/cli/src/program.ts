@@ -2,8 +2,8 @@ import { formatBuild } from '@windrose/api'
 import { BUILD } from '@windrose/server'
 import type { ExitCode } from '@windrose/terminal'
 import { Command } from 'commander'
-import { addVerb, pathOf, type Verb } from './verbs/define-verb.ts'
-import { GROUPS } from './verbs/groups.ts'
+import { addVerb, commandPath, type Verb } from './verbs/define-verb.ts'
+import { VERB_GROUPS } from './verbs/groups.ts'
 
 /** The parser of the command line, with the help of all verbs. The exit code of a verb is passed to `exit`. */
 export function createProgram(exit: (code: ExitCode) => void = () => undefined): Command {
@@ -15,7 +15,7 @@ export function createProgram(exit: (code: ExitCode) => void = () => undefined):
     .helpOption('-h, --help', 'show this help')
     .helpCommand(false)
     .addHelpText('after', `${examplesText(FIRST_EXAMPLES)}\n\n${FOOTER}`)
-  for (const { heading, verbs } of GROUPS) {
+  for (const { heading, verbs } of VERB_GROUPS) {
     for (const verb of verbs) addHelp(addVerb(program, verb, exit).helpGroup(heading), verb)
   }
   return withUsageHint(program)
@@ -28,14 +28,14 @@ Exit codes: 0 success, 1 negative result or invalid input, 2 usage error,
 3 unreachable (a running server, a port, a download).`
 
 function addHelp(command: Command, verb: Verb): void {
-  withUsageHint(command).addHelpText('after', examplesText(examplesOf(verb, pathOf(command).join(' '))))
+  withUsageHint(command).addHelpText('after', examplesText(examplesOf(verb, commandPath(command).join(' '))))
   if (verb.verbs === undefined) return
   command.helpCommand('help [command]', 'show the help of a command')
   for (const [i, inner] of verb.verbs.entries()) addHelp(command.commands[i]!, inner)
 }
 
 function withUsageHint(command: Command): Command {
-  return command.showHelpAfterError(`Run "${pathOf(command).join(' ')} --help" for usage and examples.`)
+  return command.showHelpAfterError(`Run "${commandPath(command).join(' ')} --help" for usage and examples.`)
 }
 
 function examplesOf({ examples = [], verbs = [] }: Verb, path: string): readonly string[] {

@@ -28,7 +28,7 @@ async function windrose(line: string, more: Partial<Surroundings> = {}) {
 
 test('runs that overlap each get their own output and exit code', async () => {
   const [script, usage, failure] = await Promise.all(
-    ['completion fish', 'statsu', 'drain fra'].map((one) => windrose(one)),
+    ['completion fish', 'statsu', 'drain fra'].map((line) => windrose(line)),
   )
   expect(script).toMatchObject({ code: 0, stdout: expect.stringMatching(/^# fish/), stderr: '' })
   expect(usage).toMatchObject({ code: 2, stdout: '', stderr: expect.stringMatching(/^error: unknown command/) })

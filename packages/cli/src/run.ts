@@ -75,7 +75,7 @@ function connect(command: Command, given: Surroundings): void {
  * clients do not do this for their hooks.
  */
 function separateAcmeValue(args: readonly string[]): readonly string[] {
-  const value = args.find((one) => /^-[\w-]{42}$/.test(one))
+  const value = args.find((word) => /^-[\w-]{42}$/.test(word))
   if (args[0] !== 'acme' || value === undefined || args.includes('--')) return args
-  return [...args.filter((one) => one !== value), '--', value]
+  return [...args.filter((word) => word !== value), '--', value]
 }

@@ -1,12 +1,12 @@
 import { capture } from '../../terminal/src/testing/capture.ts'
 import { run } from './run.ts'
-import { formatTime, formatTimeHere, readMoment, readStart } from './times.ts'
+import { formatTimeHere, formatUtcTime, readMoment, readStart } from './times.ts'
 
 const TIME = '2026-03-09T11:19:40.000Z'
 
 test('a time names its zone, and can be pasted into an option', () => {
-  expect(formatTime(TIME)).toBe('2026-03-09 11:19:40 UTC')
-  expect(readMoment(formatTime(TIME), new Date())).toBe(TIME)
+  expect(formatUtcTime(TIME)).toBe('2026-03-09 11:19:40 UTC')
+  expect(readMoment(formatUtcTime(TIME), new Date())).toBe(TIME)
 })
 
 test('the time of a drain is also shown in local time, unless that is UTC', () => {

@@ -3,15 +3,15 @@ import { CommandFailure, ExitCode } from '@windrose/terminal'
 import { readDuration } from '@windrose/text'
 
 /** A time of the API as `2026-03-09 11:19:40 UTC`. Options such as `--at` read this form. */
-export function formatTime(time: string): string {
+export function formatUtcTime(time: string): string {
   return time.replace(/T(\d\d:\d\d:\d\d)(?:\.\d+)?Z$/, ' $1 UTC')
 }
 
-/** Like `formatTime`, with the time of this machine's zone if that differs: a time without a zone is read in it. */
+/** Like `formatUtcTime`, with the time of this machine's zone if that differs: a time without a zone is read in it. */
 export function formatTimeHere(time: string, minutesBehindUtc: number = new Date(time).getTimezoneOffset()): string {
-  if (minutesBehindUtc === 0) return formatTime(time)
+  if (minutesBehindUtc === 0) return formatUtcTime(time)
   const local = new Date(Date.parse(time) - minutesBehindUtc * 60_000).toISOString()
-  return `${formatTime(time)} (${local.slice(11, 16)} local time)`
+  return `${formatUtcTime(time)} (${local.slice(11, 16)} local time)`
 }
 
 /** Reads the value of an option such as `--for`. Returns milliseconds. */

@@ -1,5 +1,5 @@
 import type { FileRr } from '@windrose/dns'
-import type { Chain, HeldKeys, ZoneKey } from '@windrose/dnssec'
+import type { HeldKeys, TrustChain, ZoneKey } from '@windrose/dnssec'
 import type { Problem } from '@windrose/text'
 import type { BuildCache } from '@windrose/zone'
 import type { FileReader } from './files/file-reader.ts'
@@ -39,7 +39,7 @@ export interface Compilation {
   /** Gets the keys that are used, whether they were known or read. */
   readonly zoneKeys?: Map<string, readonly ZoneKey[]>
   /** Only at the start of a server. Here and below, a zone is named by its apex in lower case. */
-  readonly chains?: ReadonlyMap<string, Chain> | undefined
+  readonly chains?: ReadonlyMap<string, TrustChain> | undefined
   /** Has the keys that are held already, and gets those that are held because of `chains`. */
   readonly heldKeys?: Map<string, HeldKeys>
 }
@@ -57,13 +57,13 @@ export interface ConfigurationOptions {
 }
 
 /** Reports a problem in the configuration file. */
-export function report(compilation: Compilation, finding: DocumentFinding): void {
+export function reportFinding(compilation: Compilation, finding: DocumentFinding): void {
   compilation.problems.push(problemAt(compilation.document, finding))
 }
 
 /** Reports that something is missing that only servers have, and so was not checked. */
 export function reportUnchecked(compilation: Compilation, path: DocumentPath, why: string): void {
-  report(compilation, {
+  reportFinding(compilation, {
     severity: 'warning',
     path,
     message: `not checked: ${why}`,
@@ -73,7 +73,7 @@ export function reportUnchecked(compilation: Compilation, path: DocumentPath, wh
 
 /** Reports an error at the value of a path. */
 export function reportError(compilation: Compilation, path: DocumentPath, message: string, hint?: Hint): void {
-  report(compilation, { severity: 'error', path, message, hint })
+  reportFinding(compilation, { severity: 'error', path, message, hint })
 }
 
 /** Reports a mistake: an error, except in a configuration that a server has stored. */
@@ -83,7 +83,7 @@ export function reportMistake(compilation: Compilation, finding: Omit<DocumentFi
 
 /** Reports an error or warning at the key that a path ends with. */
 export function reportAtKey(compilation: Compilation, finding: Omit<DocumentFinding, 'at'>): void {
-  report(compilation, { ...finding, at: { path: finding.path, part: 'key' } })
+  reportFinding(compilation, { ...finding, at: { path: finding.path, part: 'key' } })
 }
 
 /** Reports a finding once, even if several parts of the compilation find it at the same key. */
@@ -97,7 +97,11 @@ function sameProblem(a: Problem, b: Problem): boolean {
 }
 
 /** Whether a section has an entry with this name, including entries that were left out. */
-export function isKnown(compilation: Compilation, section: 'sites' | 'checks' | 'services', name: string): boolean {
+export function isKnownEntry(
+  compilation: Compilation,
+  section: 'sites' | 'checks' | 'services',
+  name: string,
+): boolean {
   return Object.hasOwn(compilation.settings[section], name) || isLeftOut(compilation, section, name)
 }
 

@@ -187,7 +187,7 @@ export interface GeoConfiguration {
   readonly databases: readonly string[]
   /** Where `windrose geo update` puts a newer database; left out if the included one is not in use. */
   readonly updated?: string
-  readonly learnt?: Learnt
+  readonly learnt?: LearntFile
   /** How distances are measured where a service does not set it. */
   readonly isAlongCables?: boolean
   /** The networks of `geo.networks`; a client class refers to them by index. */
@@ -326,7 +326,7 @@ export interface LeftOutHost {
 }
 
 /** The file of `geo.learnt`, and its map if it has one yet. */
-export interface Learnt {
+export interface LearntFile {
   /** Absolute. */
   readonly file: string
   readonly map?: LearntMap

@@ -1,6 +1,6 @@
 import { type Alias, Document, isMap, type Node, Pair, YAMLMap } from 'yaml'
 import type { Compilation } from './compilation.ts'
-import { ownerOf } from './owners.ts'
+import { settingOwner } from './owners.ts'
 import { relativeFile } from './values/relative-file.ts'
 import { keyText } from './yaml/mapping-pairs.ts'
 import { type ReadDocument, readSettingsText } from './yaml/read-document.ts'
@@ -103,7 +103,7 @@ function join(joined: Joined, part: SourceDocument, problems: Compilation['probl
     if (name.startsWith('x-') || entries === null) continue
     if (!NAMED_SECTIONS.has(name)) {
       const more =
-        ownerOf([name]) === 'machine' ? '' : ', unless it lies beside the main file and has all fleet settings'
+        settingOwner([name]) === 'machine' ? '' : ', unless it lies beside the main file and has all fleet settings'
       const hint = `put it into the main file; an included file has ${[...NAMED_SECTIONS].join(', ')}${more}`
       const at = { path: [name], part: 'key' } as const
       refuse({ path: [name], at, message: 'cannot be in an included file', hint })
@@ -125,7 +125,7 @@ function join(joined: Joined, part: SourceDocument, problems: Compilation['probl
     })
     for (const entry of added) joined.sources.set(`${name}/${keyText(entry)}`, part.source)
     addMapping(section, entries as Mapping, part)
-    const target = root.items.find((one) => keyText(one) === name)
+    const target = root.items.find((pair) => keyText(pair) === name)
     if (isMap(target?.value)) for (const entry of added) target.value.items.push(entry)
     else {
       joined.sources.set(name, part.source)

@@ -29,8 +29,8 @@ export type { Guarantee } from './guarantees/guarantee.ts'
 export { isInNetworks, type Team, teamOfName } from './ownership/team.ts'
 export { findOtherTeam, teamOfService, teamsIn } from './ownership/team-of-service.ts'
 export { shownProblems } from './problems/hint.ts'
-export { isError } from './problems/is-error.ts'
-export { factsOf } from './problems/problem-facts.ts'
+export { isErrorProblem } from './problems/is-error.ts'
+export { problemFacts } from './problems/problem-facts.ts'
 export { findServicesProblem, receivesService } from './process/compile-notify.ts'
 export {
   findLimitProblem,
@@ -42,11 +42,11 @@ export {
 } from './process/control-tokens.ts'
 export {
   type ReceiverValue,
-  readAuthorities,
+  readBearerToken,
   readHeaderValue,
   readPassword,
+  readReceiverAuthorities,
   readRoutingKey,
-  readToken,
   readUrlFile,
 } from './process/receiver-values.ts'
 export { ROOT_SERVERS } from './process/root-servers.ts'
@@ -56,7 +56,7 @@ export { configurationJsonSchema } from './reference/json-schema.ts'
 export { maySendSecret } from './revision/inline-secrets.ts'
 export { mainFileBeside } from './revision/join-revision.ts'
 export { type LaidOutRevision, layOutRevision } from './revision/lay-out-revision.ts'
-export { type FileOutline, listLocalThings, outlineFile } from './revision/outline-file.ts'
+export { type FileOutline, listMachineResources, outlineFile } from './revision/outline-file.ts'
 export { type PackedFolder, packBareRevision, packFolder, packRevision } from './revision/pack-revision.ts'
 export {
   MAIN_FILE,
@@ -64,7 +64,7 @@ export {
   ownRevisionOf,
   type RevisionFiles,
   readRevisionFiles,
-  readTexts,
+  readRevisionTexts,
   revisionEntry,
   revisionIn,
   textOfOctets,
@@ -77,11 +77,11 @@ export { type DeclaredSource, isUndeclared } from './services/compile-sources.ts
 export { withImpliedSettings } from './services/implied-settings.ts'
 export { servicesWithin } from './services/nest-services.ts'
 export { teamsWithRemovedSites } from './teams/drop-sites.ts'
-export { type Changer, heldGuarantees } from './teams/held-guarantees.ts'
+export { type ChangeAuthor, heldGuarantees } from './teams/held-guarantees.ts'
 export { packTeam, storeTeamTexts } from './teams/pack-team.ts'
 export {
   filesOfTeam,
-  isBlank,
+  isBlankTeam,
   readTeamFileName,
   TEAM_FILE,
   type TeamsFiles,

@@ -64,7 +64,7 @@ const OWNERS: Owners<Omit<Settings, Split>> & { readonly [Key in Split]: Owners<
 type Mapping = Readonly<Record<string, unknown>>
 
 /** The owner of the value at a path. `both` for a section with keys of each, undefined for an unknown key. */
-export function ownerOf(path: DocumentPath): Owner | 'both' | undefined {
+export function settingOwner(path: DocumentPath): Owner | 'both' | undefined {
   let found: unknown = OWNERS
   for (const key of path) {
     if (typeof found !== 'object') break
@@ -92,7 +92,7 @@ export function fleetPathsIn(value: unknown): readonly DocumentPath[] {
 }
 
 function pathsIn(value: unknown, owner: Owner): readonly DocumentPath[] {
-  return PATHS.filter((path) => ownerOf(path) === owner && (valueIn(value, path) ?? null) !== null)
+  return PATHS.filter((path) => settingOwner(path) === owner && (valueIn(value, path) ?? null) !== null)
 }
 
 /** A SHA-256 of each machine setting, by keys such as `health.stores`. They can be compared without showing a secret. */
@@ -102,7 +102,7 @@ export function machineDigests(settings: Settings): Readonly<Record<string, stri
       ? value
       : Object.fromEntries(Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1)))
   const digest = (value: unknown): string => hash('sha256', JSON.stringify(value ?? null, sorted), 'hex')
-  const paths = PATHS.filter((path) => ownerOf(path) === 'machine')
+  const paths = PATHS.filter((path) => settingOwner(path) === 'machine')
   return Object.fromEntries(paths.map((path) => [path.join('.'), digest(valueIn(settings, path))]))
 }
 
@@ -111,17 +111,19 @@ export function machineDigests(settings: Settings): Readonly<Record<string, stri
  * but not how they are split into files.
  */
 export function formatFleetSettings(settings: Settings): string {
-  if (PRINTED.has(settings)) return PRINTED.get(settings)!
-  const hashed = PATHS.filter((path) => path[1] === 'namespace' || (ownerOf(path) === 'fleet' && path[0] !== 'include'))
-  PRINTED.set(
+  if (FORMATTED.has(settings)) return FORMATTED.get(settings)!
+  const hashed = PATHS.filter(
+    (path) => path[1] === 'namespace' || (settingOwner(path) === 'fleet' && path[0] !== 'include'),
+  )
+  FORMATTED.set(
     settings,
     JSON.stringify(Object.fromEntries(hashed.map((path) => [path.at(-1), valueIn(settings, path)]))),
   )
-  return PRINTED.get(settings)!
+  return FORMATTED.get(settings)!
 }
 
 /** A compilation makes several hashes of them. */
-const PRINTED = new WeakMap<Settings, string>()
+const FORMATTED = new WeakMap<Settings, string>()
 
 /** The fleet settings of `fleet` with the machine settings of `machine`. Both are settings, or plain values of files. */
 export function joinSettings<Value>(fleet: Value, machine: Value): Value {

@@ -1,7 +1,7 @@
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { formatProblem } from '@windrose/system/print-problem'
+import { formatProblem } from '@windrose/system/format-problem'
 import fc from 'fast-check'
 import { readConfiguration } from './read-configuration.ts'
 import { listProblems, readWritten, ZONE_FILE } from './testing/written-configuration.ts'

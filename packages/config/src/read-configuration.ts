@@ -1,7 +1,7 @@
 import { basename, resolve } from 'node:path'
-import type { Chain, HeldKeys, ZoneKey } from '@windrose/dnssec'
+import type { HeldKeys, TrustChain, ZoneKey } from '@windrose/dnssec'
 import { FILES_FORMAT } from '@windrose/migrations'
-import { shared } from '@windrose/system'
+import { toSharedMemory } from '@windrose/system'
 import type { Problem } from '@windrose/text'
 import { BuildCache } from '@windrose/zone'
 import { keepSettings } from './compare/keep-settings.ts'
@@ -19,7 +19,7 @@ import { readNamedFiles } from './files/read-named-files.ts'
 import { formatFleetSettings, machineDigests, machinePathsIn } from './owners.ts'
 import { hideForeignText } from './problems/hide-foreign-text.ts'
 import { withSuggestions } from './problems/hint.ts'
-import { factsOf } from './problems/problem-facts.ts'
+import { problemFacts } from './problems/problem-facts.ts'
 import { withMachineSettings } from './process/environment.ts'
 import { stateDirOf } from './process/state-dir.ts'
 import { type FileSettings, readFileSettings } from './read-file-settings.ts'
@@ -74,7 +74,7 @@ interface ReadOptions extends ConfigurationOptions {
   /** By apex in lower case: these keys sign, whatever the configuration says. */
   readonly heldKeys?: ReadonlyMap<string, HeldKeys> | undefined
   /** Only at the start of a server: the chains of trust that it has saved, by apex in lower case. */
-  readonly chainsIn?: ((stateDir: string) => ReadonlyMap<string, Chain>) | undefined
+  readonly chainsIn?: ((stateDir: string) => ReadonlyMap<string, TrustChain>) | undefined
 }
 
 /**
@@ -128,7 +128,8 @@ export async function readConfiguration(file: string, options: ReadOptions = {})
   ]
   const isOnDisk = (path: string): boolean => !reader.isMounted(path)
   const contents = new Map([...ownReader.contents(), ...[...reader.contents()].filter(([path]) => isOnDisk(path))])
-  if (revision) contents.set(revisionEntry(file), shared(Buffer.from(JSON.stringify(admitted?.bare ?? revision))))
+  if (revision)
+    contents.set(revisionEntry(file), toSharedMemory(Buffer.from(JSON.stringify(admitted?.bare ?? revision))))
   const found = { knownFiles: reader.knownFiles(), zoneKeys, heldKeys, contents, problems: shown }
   if (compiled === undefined || shown.some(({ severity }) => severity === 'error')) return { zones: [], ...found }
   const files = [...new Set([...ownReader.files(), ...reader.files().filter(isOnDisk)])]
@@ -247,7 +248,7 @@ function chooseRevision(
 /** Makes errors of the mistakes in the files of one team, or with undefined in all files that belong to no team. */
 function refuseMistakes(problems: readonly Problem[], team: string | undefined): readonly Problem[] {
   return problems.map((problem) =>
-    factsOf(problem).isMistake && readTeamFileName(problem.position.file)?.team === team
+    problemFacts(problem).isMistake && readTeamFileName(problem.position.file)?.team === team
       ? { ...problem, severity: 'error' }
       : problem,
   )

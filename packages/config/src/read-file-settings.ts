@@ -2,7 +2,7 @@ import { dirname, resolve } from 'node:path'
 import type { Problem } from '@windrose/text'
 import type { Compilation } from './compilation.ts'
 import { includeParts, NAMED_SECTIONS } from './include-parts.ts'
-import { fleetPathsIn, joinSettings, machinePathsIn, ownerOf } from './owners.ts'
+import { fleetPathsIn, joinSettings, machinePathsIn, settingOwner } from './owners.ts'
 import { type ReadShape, readShape } from './read-settings.ts'
 import { configurationSchema, type Settings } from './schema/settings.ts'
 import { relativeFile } from './values/relative-file.ts'
@@ -55,7 +55,7 @@ export function readFileSettings(file: string, reading: Reading): FileSettings |
 /** The fleet settings of `fleet` with the machine settings of `machine`. Every value keeps its position in its own file. */
 export function joinFiles(fleet: FileSettings, machine: FileSettings): FileSettings {
   const elsewhere = (path: DocumentPath): SourceDocument | undefined =>
-    ownerOf(path) === 'machine' ? (machine.document.elsewhere?.(path) ?? machine.document) : undefined
+    settingOwner(path) === 'machine' ? (machine.document.elsewhere?.(path) ?? machine.document) : undefined
   const value = joinSettings(fleet.document.value, machine.document.value)
   return {
     ...fleet,
@@ -84,7 +84,9 @@ function readIncluded(file: string, { reader }: Reading): ReadDocument | undefin
 /** Such a file is joined like any included one. */
 function hasOnlyNamedSections({ value }: SourceDocument): boolean {
   if (typeof value !== 'object' || value === null || Array.isArray(value)) return true
-  return Object.entries(value).every(([key, one]) => one === null || key.startsWith('x-') || NAMED_SECTIONS.has(key))
+  return Object.entries(value).every(
+    ([key, section]) => section === null || key.startsWith('x-') || NAMED_SECTIONS.has(key),
+  )
 }
 
 /** By the value of a document, which all readings of one text share. */

@@ -1,5 +1,5 @@
 import { type Fleet, type FoundProblem, THIS_SERVER } from '@windrose/fleet'
-import { awaitsFleet, type FleetHearing, isOutdated, type OpenedSources, type Served } from '@windrose/snapshot'
+import { awaitsFleet, type FleetHearing, isCopyOutdated, type OpenedSources, type Served } from '@windrose/snapshot'
 import { type Value, within } from '@windrose/system'
 import { formatSpan } from '@windrose/text'
 import type { Lifecycle } from './lifecycle.ts'
@@ -93,7 +93,11 @@ export class CatchUp {
     this.#isServed = true
     if (this.#hearing.current === 'heard') return
     const hearing =
-      this.#lack === undefined ? 'heard' : this.#requirements.some((one) => one.isOutdated) ? 'outdated' : 'unheard'
+      this.#lack === undefined
+        ? 'heard'
+        : this.#requirements.some((requirement) => requirement.isOutdated)
+          ? 'outdated'
+          : 'unheard'
     if (hearing !== this.#hearing.current) this.#hearing.set(hearing)
     this.#report()
     if (hearing === 'heard') {
@@ -108,7 +112,7 @@ export class CatchUp {
     await loader.templateCompiler.settled()
     await served.joined()
     const { copies } = served.current.compiled
-    if (copies.some((copy) => isOutdated(copy, served.runTimeRecords))) await loader.zoneRenewer.renewZones()
+    if (copies.some((copy) => isCopyOutdated(copy, served.runTimeRecords))) await loader.zoneRenewer.renewZones()
   }
 
   #report(): void {

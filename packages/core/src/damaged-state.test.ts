@@ -1,10 +1,10 @@
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import { dayOf } from '@windrose/history'
+import { utcDayOf } from '@windrose/history'
 import { compileFirst, startFeatures, withSavedState } from '@windrose/server'
 import { CONFIG, openFixture } from '@windrose/server/testing/server'
 import { TestClock } from '../../system/src/testing/test-clock.ts'
-import { DamagedState, LOSSES } from './damaged-state.ts'
+import { DamagedState, STATE_LOSSES } from './damaged-state.ts'
 import { Lifecycle } from './lifecycle.ts'
 
 const DAY = 86_400_000
@@ -49,14 +49,14 @@ test('a damaged file of overrides is a problem that names them, until a start fi
 })
 
 test('a start finds the damage of each file and folder', async () => {
-  const today = dayOf(clock.wallMs())
+  const today = utcDayOf(clock.wallMs())
   const inFolders = {
     history: `history/${today}.jsonl`,
     incidents: 'incidents/a.json',
     availability: `availability/${today}.jsonl.gz`,
   }
   // The control API reads the first, and a rollback the second.
-  const names = Object.keys(LOSSES).filter((name) => !['access.json', 'rollouts'].includes(name))
+  const names = Object.keys(STATE_LOSSES).filter((name) => !['access.json', 'rollouts'].includes(name))
   await restart(...names.map((name) => inFolders[name] ?? (name === 'state.json' ? 'state.2.json' : name)))
   for (let i = 0; i < 600 && listProblems().length < names.length; i++) await clock.advance(1000)
   expect(new Set(listProblems().map(({ subject }) => subject))).toEqual(new Set(names))
@@ -73,7 +73,7 @@ test('each state file of a feature has its loss described', () => {
     ),
   )
   expect(opened).toContain('notices.json')
-  expect(Object.keys(LOSSES)).toEqual(expect.arrayContaining(opened))
+  expect(Object.keys(STATE_LOSSES)).toEqual(expect.arrayContaining(opened))
 })
 
 test('a problem lasts for a day, and only another file brings it back', async () => {

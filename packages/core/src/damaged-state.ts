@@ -3,7 +3,7 @@ import { type FoundProblem, THIS_SERVER } from '@windrose/fleet'
 import { type Clock, type DamageReporter, isDiskHang, Value } from '@windrose/system'
 
 /** What may be lost with each file or folder of the state directory, by its name in format 1. */
-export const LOSSES: Readonly<Record<string, string>> = {
+export const STATE_LOSSES: Readonly<Record<string, string>> = {
   'state.json':
     'drains, forced up and down, bookings, pushed health, ACME challenges and revocations of tokens, unless a store has them',
   'sources.jsonl': 'endpoints that sources have registered, unless a store has them',
@@ -57,7 +57,7 @@ export class DamagedState {
     const isKnown = this.#reported.has(file) || problems.current.some(({ subject }) => subject === name)
     this.#reported.add(file)
     if (isKnown) return
-    const message = `state file ${file} is damaged (${reason}). It may have lost ${LOSSES[name] ?? 'all that it held'}`
+    const message = `state file ${file} is damaged (${reason}). It may have lost ${STATE_LOSSES[name] ?? 'all that it held'}`
     const problem: FoundProblem = { level: 'warn', subject: name, about: THIS_SERVER, message }
     problems.set([...problems.current, problem])
     this.#clock.after(SHOWN_MS, () => problems.set(problems.current.filter((other) => other !== problem)))

@@ -3,7 +3,7 @@ import { type Configuration, hasSameSettings } from '@windrose/config'
 import { type Fleet, type Peer, sourcesDiffer } from '@windrose/fleet'
 import type { HealthTable } from '@windrose/steering'
 import { cellVerdict, healthOf, isDrained, isNeverUp } from '@windrose/steering'
-import { LastResult } from '@windrose/system'
+import { Memo } from '@windrose/system'
 import { VERDICT_WORDS } from './transition-log.ts'
 
 // What both the status and the metrics report.
@@ -26,7 +26,7 @@ export function peerState({ isAlive, body }: Peer): KnownAgentBody['state'] {
 type EndpointCounts = SiteBody['endpoints']
 
 /** Counts the endpoints of each service or site. */
-export function countEndpoints(
+export function countEndpointStates(
   configuration: Configuration,
   health: HealthTable,
   by: 'service' | 'site',
@@ -44,8 +44,8 @@ export function countEndpointsBySite(
 }
 
 const COUNTS = {
-  service: new LastResult<readonly EndpointCounts[]>(),
-  site: new LastResult<readonly EndpointCounts[]>(),
+  service: new Memo<readonly EndpointCounts[]>(),
+  site: new Memo<readonly EndpointCounts[]>(),
 }
 
 function countCells(

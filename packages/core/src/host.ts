@@ -4,7 +4,7 @@ import type { Configuration, NotifyTarget, ReceiverUrl } from '@windrose/config'
 import type { DnsClient } from '@windrose/dns-client'
 import type { FleetProber } from '@windrose/fleet'
 import type { Compiler } from '@windrose/snapshot'
-import type { Store, Visitor } from '@windrose/store'
+import type { RedisVisitor, Store } from '@windrose/store'
 import type { Log, Machine, StoreAccess } from '@windrose/system'
 import type { WhatIfRunner } from '@windrose/what-if'
 
@@ -27,12 +27,12 @@ export interface Host extends Machine {
     client: string,
   ) => readonly Store[]
   /** Runs a job on all keys of a store, also those outside its namespace: see `visitRedis`. */
-  readonly visitStore: (access: StoreAccess, visitor: Visitor) => () => void
+  readonly visitStore: (access: StoreAccess, visitor: RedisVisitor) => () => void
   readonly dns: DnsClient
   /** Transfers a zone from a primary, and notifies a secondary of a new one. */
   readonly receiveZone: typeof receiveZone
   readonly sendNotify: typeof sendNotify
-  readonly startProber: (options: ProberOptions) => FleetProber
+  readonly startProber: (options: HostProberOptions) => FleetProber
   readonly compiler: Compiler
   /** Answers what-if questions outside the threads that answer clients. */
   readonly whatIf: WhatIfRunner
@@ -74,7 +74,7 @@ export class NoticeRefused extends Error {
 }
 
 /** What a host needs to start a prober. */
-export interface ProberOptions {
+export interface HostProberOptions {
   readonly name: string
   readonly vantage: string
   /** `ADDRESS:PORT` of the resolvers for host names; if empty, those of the machine. */

@@ -34,7 +34,7 @@ function collect(lists: ReadonlyMap<NoteKind, List>): readonly Note[] {
     (kind) =>
       lists
         .get(kind)?.()
-        .map((one) => ({ kind, ...one })) ?? [],
+        .map((note) => ({ kind, ...note })) ?? [],
   )
 }
 

@@ -1,5 +1,5 @@
 import type { Readable } from 'node:stream'
-import { type Output, type ParsedInput, ROUTES, type Route, type RouteKey, readRequest } from '@windrose/api'
+import { type Output, type ParsedInput, parseRequest, ROUTES, type RouteKey, type RouteSpec } from '@windrose/api'
 import type { Grant, KeptToken } from '@windrose/config'
 import type { Clock } from '@windrose/system'
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify'
@@ -54,7 +54,7 @@ export function addRoute<Key extends RouteKey>(http: FastifyInstance, key: Key, 
   const [method = '', path = ''] = key.split(' ')
   http.route({
     method,
-    url: urlOf(path),
+    url: toFastifyUrl(path),
     handler: async (request, reply) =>
       withEachGrant(handler, readInput(key, request), {
         caller: request.caller,
@@ -87,7 +87,7 @@ async function withEachGrant<Key extends RouteKey>(
 }
 
 function readInput<Key extends RouteKey>(key: Key, { params, query, body }: FastifyRequest): ParsedInput<Key> {
-  const { input: schema }: Route = ROUTES[key]
+  const { input: schema }: RouteSpec = ROUTES[key]
   if (schema === undefined) return {} as ParsedInput<Key>
   // Spreading it would make a field of each element.
   if ((typeof body === 'string' || Array.isArray(body)) && body.length > 0) {
@@ -96,7 +96,7 @@ function readInput<Key extends RouteKey>(key: Key, { params, query, body }: Fast
   const [, last = ''] = LAST.exec(key) ?? []
   const { '*': rest, ...named } = params as Readonly<Record<string, string>>
   const sent = { ...(query as object), ...(body as object), ...named, ...(rest === undefined ? {} : { [last]: rest }) }
-  const read = readRequest(schema, sent)
+  const read = parseRequest(schema, sent)
   if ('problem' in read) throw new ApiError(400, read.problem)
   return read.value as ParsedInput<Key>
 }
@@ -125,15 +125,15 @@ export async function throwIfCallerLeft(signal: AbortSignal, clock: Clock): Prom
 const CLOSING_TURNS = 10
 
 /** Converts a path to Fastify's syntax. Its last parameter may contain slashes. */
-export function urlOf(path: string): string {
+export function toFastifyUrl(path: string): string {
   return path.replace(LAST, '*').replace(/\{(\w+)\}/g, ':$1')
 }
 
 /** The row of a route, by its method and its path in Fastify's syntax. Undefined for the page. */
-export function findRoute(method: string, url: string | undefined): Route | undefined {
+export function findRoute(method: string, url: string | undefined): RouteSpec | undefined {
   return ROUTES_BY_URL.get(`${method === 'HEAD' ? 'GET' : method} ${url}`)
 }
 
 const LAST = /\{(\w+)\}$/
 
-const ROUTES_BY_URL = new Map(Object.entries<Route>(ROUTES).map(([key, route]) => [urlOf(key), route]))
+const ROUTES_BY_URL = new Map(Object.entries<RouteSpec>(ROUTES).map(([key, route]) => [toFastifyUrl(key), route]))

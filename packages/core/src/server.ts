@@ -51,7 +51,7 @@ export interface Server extends ServerBase {
   /** The configuration with all other sources, and the snapshot that queries are answered from. */
   readonly served: Served
   /** The ways in which `served` changes. */
-  readonly loader: Loader
+  readonly loader: ServedLoader
   /** Health, instructions, problems and shared parts, from this server and the others. */
   readonly fleet: Fleet
   readonly stores: readonly Store[]
@@ -72,7 +72,7 @@ export interface Server extends ServerBase {
 }
 
 /** The parts that load files and other sources into the served state. */
-export interface Loader extends Omit<OpenedSources, 'served' | 'stop'> {
+export interface ServedLoader extends Omit<OpenedSources, 'served' | 'stop'> {
   /** New contents for zone files, by path. They are compiled, served and saved there. */
   readonly pendingZones: Value<FileContents>
   /** Transferred zones that are older than their SOA allows. */

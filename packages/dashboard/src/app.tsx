@@ -1,15 +1,15 @@
 import type { StatusBody } from '@windrose/api'
 import { formatBuild } from '@windrose/api'
-import { clock, statusHeadline } from '@windrose/messages'
+import { formatClock, statusHeadline } from '@windrose/messages'
 import { formatRoughDuration } from '@windrose/text'
 import type { JSX } from 'preact'
 import { useRef } from 'preact/hooks'
-import { type Live, useLive } from './client/live.ts'
-import { SessionContext, useOwnSession } from './client/session.ts'
+import { type LiveStatus, useLive } from './client/live.ts'
+import { PageSessionContext, useOwnSession } from './client/session.ts'
 import { GapsContext } from './client/use-response.ts'
-import { Answer } from './common/answer.tsx'
+import { MainMessage } from './common/main-message.tsx'
 import { DrainView } from './drain/drain-view.tsx'
-import { Unconfirmed } from './drain/unconfirmed.tsx'
+import { UnconfirmedChanges } from './drain/unconfirmed.tsx'
 import { ExplainView } from './explain/explain-view.tsx'
 import { FleetView } from './fleet/fleet-view.tsx'
 import { IncidentView } from './incident/incident-view.tsx'
@@ -17,7 +17,7 @@ import { NowView } from './now/now-view.tsx'
 import { linkTo, useRoute } from './route.ts'
 import { Search } from './search.tsx'
 import { ServiceView } from './service/service-view.tsx'
-import { SignInDialog, SignInView, WhoIsIt } from './sign-in.tsx'
+import { CurrentUser, SignInDialog, SignInView } from './sign-in.tsx'
 import { TeamChoice, UnknownTeam, useIsUnknown } from './team-choice.tsx'
 import { ThemeButton } from './theme.tsx'
 import { TimelineView } from './timeline/timeline-view.tsx'
@@ -62,7 +62,7 @@ export function App(): JSX.Element {
   if (status !== undefined) teams.current = status.teams
   const headline = status && live.link !== 'lost' ? statusHeadline(status) : undefined
   return (
-    <SessionContext value={session}>
+    <PageSessionContext value={session}>
       <button type="button" class="skip" onClick={() => document.querySelector('main')?.focus()}>
         Skip to content
       </button>
@@ -71,9 +71,9 @@ export function App(): JSX.Element {
           <b class="brand">windrose</b>
           <nav aria-label="Views">
             {Object.entries(VIEWS).map(
-              ([name, { title, View: one }]) =>
+              ([name, { title, View: Component }]) =>
                 title !== '' && (
-                  <a key={name} href={linkTo(name)} aria-current={one === View ? 'page' : undefined}>
+                  <a key={name} href={linkTo(name)} aria-current={Component === View ? 'page' : undefined}>
                     {title}
                   </a>
                 ),
@@ -81,7 +81,7 @@ export function App(): JSX.Element {
           </nav>
           {status !== undefined && <Search />}
           <LiveMark {...live} />
-          {!isStranger && <WhoIsIt />}
+          {!isStranger && <CurrentUser />}
         </div>
         {/* Now begins with the same sentence. */}
         {headline?.isHurt && View !== NowView && (
@@ -96,18 +96,20 @@ export function App(): JSX.Element {
         {isStranger && <SignInView />}
         {!isStranger && hasTeams && teams.current && <TeamChoice teams={teams.current} view={view} asked={asked} />}
         {isUnknownTeam && <UnknownTeam team={team!} />}
-        {hasEnded && <Answer isHurt={false} heading="Status unknown: your session has ended." lead="Sign in again." />}
+        {hasEnded && (
+          <MainMessage isHurt={false} heading="Status unknown: your session has ended." lead="Sign in again." />
+        )}
         {session.access === 'open' && !isUnknownTeam && live.link === 'lost' && <Lost {...live} />}
         {isStranger || isUnknownTeam ? undefined : status === undefined ? (
           live.link === 'loading' && (
-            <Answer isHurt={false} heading="Connecting …" lead="Waiting for the status of this server." />
+            <MainMessage isHurt={false} heading="Connecting …" lead="Waiting for the status of this server." />
           )
         ) : (
           <div
             class={{ loading: '', live: '', stale: 'aged', lost: 'aged old' }[live.link]}
             inert={live.link === 'lost'}
           >
-            <Unconfirmed status={status} />
+            <UnconfirmedChanges status={status} />
             <GapsContext value={live.gaps}>
               <View status={status} asked={asked} />
             </GapsContext>
@@ -125,18 +127,18 @@ export function App(): JSX.Element {
         </footer>
       )}
       {(session.waiting || hasEnded) && <SignInDialog tokenFile={status?.tokenFile} />}
-    </SessionContext>
+    </PageSessionContext>
   )
 }
 
 /** Shown above the view when the connection is lost, because old data must never look healthy. */
-function Lost({ ageMs, status }: Live): JSX.Element {
-  const since = status === undefined ? '' : ` since ${clock(status.now)} UTC`
+function Lost({ ageMs, status }: LiveStatus): JSX.Element {
+  const since = status === undefined ? '' : ` since ${formatClock(status.now)} UTC`
   const others =
     status?.servers.slice(1).filter(({ dashboard, state }) => dashboard !== null && state !== 'silent') ?? []
   const below = status === undefined ? '' : ' The data below is out of date.'
   return (
-    <Answer
+    <MainMessage
       isHurt={false}
       heading={`Status unknown: no connection to this server${since}.`}
       lead={`No update for ${formatRoughDuration(ageMs)}. DNS may still be working.${below}`}
@@ -149,11 +151,11 @@ function Lost({ ageMs, status }: Live): JSX.Element {
         ))}
         <span class="faint">Reconnecting automatically.</span>
       </div>
-    </Answer>
+    </MainMessage>
   )
 }
 
-function LiveMark({ link, ageMs, status }: Live): JSX.Element {
+function LiveMark({ link, ageMs, status }: LiveStatus): JSX.Element {
   const text = {
     loading: 'connecting',
     live: 'live',
@@ -164,7 +166,7 @@ function LiveMark({ link, ageMs, status }: Live): JSX.Element {
     <div class={`live ${link}`}>
       <i />
       {text}
-      {status !== undefined && <b>{clock(status.now)} UTC</b>}
+      {status !== undefined && <b>{formatClock(status.now)} UTC</b>}
     </div>
   )
 }

@@ -1,14 +1,14 @@
 import type { JSX, TargetedSubmitEvent } from 'preact'
 import { useState } from 'preact/hooks'
 import { useSession } from './client/session.ts'
-import { Answer } from './common/answer.tsx'
 import { Dialog } from './common/dialog.tsx'
+import { MainMessage } from './common/main-message.tsx'
 
 /** Replaces the view until the user may read. */
 export function SignInView(): JSX.Element {
   return (
     <>
-      <Answer
+      <MainMessage
         isHurt={false}
         heading="Sign in to see the dashboard."
         lead="Ask an administrator of this server for a token."
@@ -100,7 +100,7 @@ function SignInForm({ needs, onCancel, tokenFile }: SignInFormProps): JSX.Elemen
 }
 
 /** Shows the present user in the bar on top. */
-export function WhoIsIt(): JSX.Element {
+export function CurrentUser(): JSX.Element {
   const { known, operate, signOut } = useSession()
   if (known?.user == null) {
     return (

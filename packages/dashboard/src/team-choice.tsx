@@ -1,6 +1,6 @@
 import type { JSX } from 'preact'
 import { useResponse } from './client/use-response.ts'
-import { Answer } from './common/answer.tsx'
+import { MainMessage } from './common/main-message.tsx'
 import { linkTo, type PageRoute } from './route.ts'
 
 interface TeamChoiceProps extends PageRoute {
@@ -36,10 +36,14 @@ export function useIsUnknown(team: string | undefined): boolean {
 /** The view for a team that the server does not have. */
 export function UnknownTeam({ team }: { readonly team: string }): JSX.Element {
   return (
-    <Answer isHurt={false} heading={`There is no team "${team}".`} lead="The platform may have renamed or removed it.">
+    <MainMessage
+      isHurt={false}
+      heading={`There is no team "${team}".`}
+      lead="The platform may have renamed or removed it."
+    >
       <div class="actions">
         <a href={linkTo('now', { team: '' })}>Show all services</a>
       </div>
-    </Answer>
+    </MainMessage>
   )
 }

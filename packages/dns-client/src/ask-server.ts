@@ -16,7 +16,7 @@ import { exchangeUdp } from './exchange-udp.ts'
 import { NoResponse, type ServerAddress } from './server-address.ts'
 
 /** One question for one server. */
-export interface Ask extends ServerAddress {
+export interface ServerQuery extends ServerAddress {
   readonly qname: Name
   readonly qtype: number
   readonly tcp?: boolean
@@ -39,7 +39,7 @@ export interface Ask extends ServerAddress {
  * Asks and waits for the response; repeats the question over TCP if the response over UDP is truncated. Messages with another ID
  * or question are ignored (RFC 5452 section 9.1). Rejects with a NoResponse.
  */
-export async function askServer(question: Ask): Promise<Message> {
+export async function askServer(question: ServerQuery): Promise<Message> {
   const { tcp = false, isRecursive: rd = false, hasEdns = true, timeoutMs, tries = 2, signal } = question
   const { edns, ...plain } = queryMessage({ ...question, id: randomInt(65_536) })
   const query: Message = { ...plain, rd, ...(hasEdns && edns !== undefined ? { edns } : {}) }

@@ -1,12 +1,12 @@
 import { Resolver } from 'node:dns'
 import type { Message } from '@windrose/dns'
-import { type Ask, askServer } from './ask-server.ts'
+import { askServer, type ServerQuery } from './ask-server.ts'
 import { type ServerAddress, splitServerAddress } from './server-address.ts'
 
 /** How a host asks other name servers. A simulation has its own. */
 export interface DnsClient {
   /** One question to one server, as `askServer` asks it. Rejects with a NoResponse. */
-  readonly ask: (question: Ask) => Promise<Message>
+  readonly ask: (question: ServerQuery) => Promise<Message>
   /** The resolvers that the machine has now. */
   readonly systemResolvers: () => readonly ServerAddress[]
 }

@@ -5,7 +5,7 @@
  * `name-follower.ts` repeats lookups. Callers that sign or check raw messages use the transports, `exchange-udp.ts` and
  * `tcp-frames.ts`.
  */
-export { type Ask, askServer } from './ask-server.ts'
+export { askServer, type ServerQuery } from './ask-server.ts'
 export { type DnsClient, realDnsClient, resolverAddresses } from './dns-client.ts'
 export { exchangeUdp } from './exchange-udp.ts'
 export { lookUpAddresses } from './look-up-addresses.ts'

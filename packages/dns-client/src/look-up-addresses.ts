@@ -26,7 +26,7 @@ export async function lookUpAddresses(
   for (let owner = name; ;) {
     const { rcode, answers, authorities } = await resolvers.ask(owner, qtype, client)
     const recordsOf = (rtype: number): Rr[] =>
-      answers.filter((one) => one.rtype === rtype && equalNames(one.owner, owner))
+      answers.filter((record) => record.rtype === rtype && equalNames(record.owner, owner))
     const known = chain.length
     for (let [cname] = recordsOf(Rtype.CNAME); cname !== undefined; [cname] = recordsOf(Rtype.CNAME)) {
       if (chain.push(cname) > CNAMES_MAX) {

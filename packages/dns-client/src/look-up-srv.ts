@@ -43,12 +43,12 @@ export async function lookUpSrv(resolvers: Resolvers, name: Name, targetsMax: nu
   const given = addressesIn(additionals)
   const missing = hosts
     .values()
-    .filter((host) => !FAMILIES.some((rtype) => given.has(keyOf(host, rtype))))
+    .filter((host) => !FAMILIES.some((rtype) => given.has(hostKey(host, rtype))))
     .toArray()
   const asked = await lookUpHosts(resolvers, missing)
   const results = records
     .filter(({ target }) => hosts.has(nameKey(target)))
-    .flatMap(({ target, ...rank }) => FAMILIES.map((rtype) => ({ key: keyOf(target, rtype), ...rank })))
+    .flatMap(({ target, ...rank }) => FAMILIES.map((rtype) => ({ key: hostKey(target, rtype), ...rank })))
     .map((target) => ({ target, found: given.get(target.key) ?? asked.get(target.key) ?? NO_ADDRESSES }))
   const targets: SrvLookup['targets'][number][] = []
   const unresolved: SrvLookup['unresolved'][number][] = []
@@ -66,7 +66,7 @@ export async function lookUpSrv(resolvers: Resolvers, name: Name, targetsMax: nu
 
 type Addresses = Pick<AddressLookup, 'addresses' | 'ttl'>
 
-function keyOf(host: Name, rtype: number): string {
+function hostKey(host: Name, rtype: number): string {
   return `${nameKey(host)} ${rtype}`
 }
 
@@ -74,10 +74,10 @@ function addressesIn(additionals: readonly Rr[]): ReadonlyMap<string, Addresses>
   const found = new Map<string, Addresses>()
   for (const { owner, rtype, rdata, ttl } of additionals) {
     if (rdata.length !== ADDRESS_OCTETS.get(rtype)) continue
-    const known = found.get(keyOf(owner, rtype)) ?? NO_ADDRESSES
+    const known = found.get(hostKey(owner, rtype)) ?? NO_ADDRESSES
     // Consul repeats the address of a node for each of its ports.
-    const others = known.addresses.filter((one) => Buffer.compare(one, rdata) !== 0)
-    found.set(keyOf(owner, rtype), { addresses: [...others, rdata], ttl: Math.min(ttl, known.ttl) })
+    const others = known.addresses.filter((address) => Buffer.compare(address, rdata) !== 0)
+    found.set(hostKey(owner, rtype), { addresses: [...others, rdata], ttl: Math.min(ttl, known.ttl) })
   }
   return found
 }
@@ -102,7 +102,7 @@ async function lookUpHosts(
     })
   }
   async function work(): Promise<void> {
-    for (const { host, rtype } of questions) found.set(keyOf(host, rtype), await lookUp(host, rtype))
+    for (const { host, rtype } of questions) found.set(hostKey(host, rtype), await lookUp(host, rtype))
   }
   await Promise.all(Array.from({ length: QUESTIONS_AT_ONCE }, work))
   return found

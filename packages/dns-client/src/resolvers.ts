@@ -1,5 +1,5 @@
 import { formatName, formatRcode, type Message, type Name, Rcode, Rtype } from '@windrose/dns'
-import type { Ask } from './ask-server.ts'
+import type { ServerQuery } from './ask-server.ts'
 import type { DnsClient } from './dns-client.ts'
 import { NoResponse, type ServerAddress } from './server-address.ts'
 
@@ -18,17 +18,17 @@ export class ResolverFailure extends Error {
 export class Resolvers {
   readonly #dns: DnsClient
   readonly #servers: readonly ServerAddress[]
-  readonly #options: Pick<Ask, 'timeoutMs' | 'signal'>
+  readonly #options: Pick<ServerQuery, 'timeoutMs' | 'signal'>
 
   /** `timeoutMs` is the wait for one resolver in one round. */
-  constructor(dns: DnsClient, servers: readonly ServerAddress[], options: Pick<Ask, 'timeoutMs' | 'signal'>) {
+  constructor(dns: DnsClient, servers: readonly ServerAddress[], options: Pick<ServerQuery, 'timeoutMs' | 'signal'>) {
     this.#dns = dns
     this.#servers = servers
     this.#options = options
   }
 
   /** Asks the resolvers one question. NXDOMAIN is an answer. Rejects with the ResolverFailure of the resolver that got furthest. */
-  async ask(qname: Name, qtype: number, client?: Ask['client'], tcp = false): Promise<Message> {
+  async ask(qname: Name, qtype: number, client?: ServerQuery['client'], tcp = false): Promise<Message> {
     let rejected: ResolverFailure | undefined
     let silent: ResolverFailure | undefined
     let unreachable = new ResolverFailure('this machine has no resolver: name one', 'unreachable')
@@ -55,7 +55,7 @@ export class Resolvers {
 }
 
 /** Asks again without what the resolver rejects: EDNS (RFC 6891 section 7), or the client subnet (RFC 7871 section 7.3). */
-async function askResolver(dns: DnsClient, question: Ask): Promise<Message> {
+async function askResolver(dns: DnsClient, question: ServerQuery): Promise<Message> {
   const response = await dns.ask(question)
   if (response.rcode === Rcode.FORMERR) return dns.ask({ ...question, hasEdns: false })
   const isSubnetRefused = response.rcode === Rcode.REFUSED && question.client !== undefined

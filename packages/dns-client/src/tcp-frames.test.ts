@@ -11,7 +11,7 @@ test('messages are read unchanged, however the connection divides their octets',
         const frames = new FrameReader()
         const read = []
         for (let at = 0; at < octets.length; at += step) read.push(...frames.read(octets.subarray(at, at + step)))
-        expect(read.map((one) => [...one])).toEqual(messages.map((one) => [...one]))
+        expect(read.map((frame) => [...frame])).toEqual(messages.map((message) => [...message]))
       },
     ),
   )

@@ -56,6 +56,6 @@ test('records are signed in canonical order with names in lower case, whatever t
     const rrset = read(text)
     return signedOctets(signatureHead(rrset, fields), rrset)
   }
-  const one = octetsOf('Example.org. 60 MX 20 A.example.org.\nExample.org. 60 MX 10 b.example.org.')
-  expect(octetsOf('example.org. 5 MX 10 B.example.org.\nexample.org. 5 MX 20 a.example.org.')).toEqual(one)
+  const first = octetsOf('Example.org. 60 MX 20 A.example.org.\nExample.org. 60 MX 10 b.example.org.')
+  expect(octetsOf('example.org. 5 MX 10 B.example.org.\nexample.org. 5 MX 20 a.example.org.')).toEqual(first)
 })

@@ -77,7 +77,7 @@ export function formatName(name: Uint8Array, start = 0): string {
   let text = ''
   for (let at = start; name[at]! > 0;) {
     const end = at + 1 + name[at]!
-    for (at++; at < end; at++) text += PRINTED[name[at]!]!
+    for (at++; at < end; at++) text += ESCAPED_OCTETS[name[at]!]!
     text += '.'
   }
   return text
@@ -113,7 +113,7 @@ function isDigit(code: number): boolean {
 }
 
 /** The printed form of each octet in a label: characters with a special meaning in master files are escaped. */
-const PRINTED: readonly string[] = Array.from({ length: 256 }, (_, octet) => {
+const ESCAPED_OCTETS: readonly string[] = Array.from({ length: 256 }, (_, octet) => {
   if (octet <= 0x20 || octet >= 0x7f) return `\\${octet.toString().padStart(3, '0')}`
   const character = String.fromCharCode(octet)
   return '."();@$\\'.includes(character) ? `\\${character}` : character

@@ -5,7 +5,7 @@ import { type KeyProblem, readKeyFolder } from './read-key-folder.ts'
 import type { ZoneKey } from './zone-key.ts'
 
 /** A zone's chain of trust, as it was when the server last ran. */
-export interface Chain {
+export interface TrustChain {
   /** The rdata of the DS records that were last seen in the parent zone. */
   readonly ds: readonly Uint8Array[]
   /** The folder of the keys that signed. */
@@ -28,12 +28,12 @@ export interface HeldKeys {
 export function holdKeys(
   apex: Name,
   configured: readonly ZoneKey[] | KeyProblem,
-  { ds, folder, until }: Chain,
+  { ds, folder, until }: TrustChain,
   now: number,
 ): HeldKeys | undefined {
   // A key that is damaged or exposed is still an error in the configuration.
   if (until <= now || ('problem' in configured && !configured.isMissing)) return undefined
-  const isNamed = ({ dnskey }: ZoneKey): boolean => ds.some((one) => isOfKey(one, apex, dnskey))
+  const isNamed = ({ dnskey }: ZoneKey): boolean => ds.some((record) => isOfKey(record, apex, dnskey))
   const isActive = ({ times }: ZoneKey): boolean => keyState(times, now) === 'active'
   const lasts = ({ times }: ZoneKey): boolean =>
     keyState(times, now) !== 'not yet published' && (times.Delete ?? until) >= until

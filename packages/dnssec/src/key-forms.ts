@@ -8,7 +8,7 @@ export interface KeyForm {
   readonly generate: () => KeyObject
   /** The public key from the end of a DNSKEY record. */
   readonly readPublic: (octets: Buffer) => webcrypto.JsonWebKey
-  readonly printPublic: (key: webcrypto.JsonWebKey) => Buffer
+  readonly encodePublic: (key: webcrypto.JsonWebKey) => Buffer
   /** The lines of a `.private` file, each with its field in a JSON Web Key. */
   readonly lines: Readonly<Record<string, keyof webcrypto.JsonWebKey>>
   /** The length of a secret that has a fixed one. BIND leaves out its leading zeros. */
@@ -34,7 +34,7 @@ function rsa(digest: string): KeyForm {
       const [start, length] = octets[0] === 0 ? [3, octets.readUInt16BE(1)] : [1, octets[0]!]
       return { kty: 'RSA', e: textOf(octets, start, start + length), n: textOf(octets, start + length) }
     },
-    printPublic: ({ e, n }) => Buffer.concat([Buffer.of(octetsOf(e).length), octetsOf(e), octetsOf(n)]),
+    encodePublic: ({ e, n }) => Buffer.concat([Buffer.of(octetsOf(e).length), octetsOf(e), octetsOf(n)]),
     lines: {
       Modulus: 'n',
       PublicExponent: 'e',
@@ -54,7 +54,7 @@ function ecdsa(crv: string, digest: string, half: number): KeyForm {
     digest,
     generate: () => generateKeyPairSync('ec', { namedCurve: crv }).privateKey,
     readPublic: (octets) => ({ kty: 'EC', crv, x: textOf(octets, 0, half), y: textOf(octets, half) }),
-    printPublic: ({ x, y }) => Buffer.concat([octetsOf(x), octetsOf(y)]),
+    encodePublic: ({ x, y }) => Buffer.concat([octetsOf(x), octetsOf(y)]),
     lines: { PrivateKey: 'd' },
     secretOctets: half,
   }
@@ -66,7 +66,7 @@ function eddsa(crv: string, generate: KeyForm['generate']): KeyForm {
     digest: null,
     generate,
     readPublic: (octets) => ({ kty: 'OKP', crv, x: textOf(octets, 0) }),
-    printPublic: ({ x }) => octetsOf(x),
+    encodePublic: ({ x }) => octetsOf(x),
     lines: { PrivateKey: 'd' },
   }
 }

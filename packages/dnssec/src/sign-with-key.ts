@@ -10,7 +10,7 @@ export function signWithKey(key: KeyObject, data: Uint8Array, algorithm: number)
  * Signs once, and returns the octets of a signature. Undefined if the two keys do not belong together: Node accepts halves of
  * different keys.
  */
-export function tryPair(privateKey: KeyObject, publicKey: KeyObject, algorithm: number): number | undefined {
+export function testKeyPair(privateKey: KeyObject, publicKey: KeyObject, algorithm: number): number | undefined {
   const data = new Uint8Array(32)
   const signature = signWithKey(privateKey, data, algorithm)
   const key = { key: publicKey, dsaEncoding: 'ieee-p1363' } as const

@@ -13,7 +13,7 @@ import {
 import { SIGNATURE_OCTETS_MAX } from '@windrose/nameserver'
 import { KEY_FORMS } from './key-forms.ts'
 import { formatTimes, type KeyTimes, readTimes } from './key-times.ts'
-import { tryPair } from './sign-with-key.ts'
+import { testKeyPair } from './sign-with-key.ts'
 
 /** A zone's key, read from its two files in BIND's format: `Kexample.org.+013+12345.key` and `.private`. */
 export interface ZoneKey {
@@ -74,8 +74,8 @@ export function readZoneKey(
 export function makeZoneKey(zone: Name, algorithm: number, times: KeyTimes): ZoneKey {
   const form = KEY_FORMS[algorithm]!
   const privateKey = form.generate()
-  const signatureOctets = tryPair(privateKey, createPublicKey(privateKey), algorithm)!
-  const dnskey = Uint8Array.from([1, 1, 3, algorithm, ...form.printPublic(privateKey.export({ format: 'jwk' }))])
+  const signatureOctets = testKeyPair(privateKey, createPublicKey(privateKey), algorithm)!
+  const dnskey = Uint8Array.from([1, 1, 3, algorithm, ...form.encodePublic(privateKey.export({ format: 'jwk' }))])
   const tag = keyTag(dnskey)
   const name = `${keyPrefix(zone)}${digits(algorithm, 3)}+${digits(tag, 5)}`
   return { name, zone, dnskey, algorithm, tag, isEntry: true, privateKey, signatureOctets, times }
@@ -97,7 +97,7 @@ export function keyPrefix(zone: Name): string {
 }
 
 /** The texts of a key's two files. */
-export function printZoneKey({ zone, dnskey, algorithm, tag, isEntry, privateKey, times }: ZoneKey): {
+export function toKeyFileTexts({ zone, dnskey, algorithm, tag, isEntry, privateKey, times }: ZoneKey): {
   readonly publicText: string
   readonly privateText: string
 } {
@@ -130,7 +130,7 @@ function readPair(
   try {
     const jwk = form.readPublic(open)
     const privateKey = createPrivateKey({ key: { ...jwk, ...Object.fromEntries(secret) }, format: 'jwk' })
-    const signatureOctets = tryPair(privateKey, createPublicKey({ key: jwk, format: 'jwk' }), algorithm)
+    const signatureOctets = testKeyPair(privateKey, createPublicKey({ key: jwk, format: 'jwk' }), algorithm)
     return signatureOctets === undefined ? undefined : { privateKey, signatureOctets }
   } catch {
     return undefined

@@ -203,102 +203,102 @@ test('a service whose endpoints all flapped before they died has no healthy endp
 describe('servers that share a store', () => {
   const meet = async (settings = {}): Promise<readonly [TestServer, TestServer, SharedMemory]> => {
     const memory = new SharedMemory()
-    const one = new TestServer('ams', [memory], settings)
+    const first = new TestServer('ams', [memory], settings)
     const two = new TestServer('ord', [memory], settings)
-    for (const server of [one, two]) server.see('up', 'up')
-    await passTogether(12, one, two)
-    return [one, two, memory]
+    for (const server of [first, two]) server.see('up', 'up')
+    await passTogether(12, first, two)
+    return [first, two, memory]
   }
 
   test('all get a drain that one of them made, and a cleared one never comes back', async () => {
-    const [one, two, memory] = await meet()
-    one.fleet.override(drainOf('a', 'fra'))
-    await passTogether(4, one, two)
-    expect(two.verdicts()).toBe('up/drained up')
-    two.fleet.clear({ id: 'a', by: 'oncall', at: EPOCH })
+    const [first, second, memory] = await meet()
+    first.fleet.override(drainOf('a', 'fra'))
+    await passTogether(4, first, second)
+    expect(second.verdicts()).toBe('up/drained up')
+    second.fleet.clear({ id: 'a', by: 'oncall', at: EPOCH })
     memory.empty()
-    await passTogether(12, one, two)
-    expect([one.verdicts(), two.verdicts()]).toEqual(['up up', 'up up'])
+    await passTogether(12, first, second)
+    expect([first.verdicts(), second.verdicts()]).toEqual(['up up', 'up up'])
   })
 
   test('servers that share a store take an endpoint as down when one of two peers reports that', async () => {
-    const [one, two] = await meet()
-    one.see('down', 'up')
-    await passTogether(4, one, two)
-    expect([one.verdicts(), two.verdicts()]).toEqual(['down up', 'down up'])
-    const { reason, disagreeing } = createReporter(two.fleet)(two.fleet.endpointIndex.endpoints[0]!)
-    expect([reason, disagreeing.map((one) => `${one.name}: ${one.reason}`)]).toEqual([
+    const [first, second] = await meet()
+    first.see('down', 'up')
+    await passTogether(4, first, second)
+    expect([first.verdicts(), second.verdicts()]).toEqual(['down up', 'down up'])
+    const { reason, disagreeing } = createReporter(second.fleet)(second.fleet.endpointIndex.endpoints[0]!)
+    expect([reason, disagreeing.map((vantage) => `${vantage.name}: ${vantage.reason}`)]).toEqual([
       'connection refused',
       ['ord: connected'],
     ])
   })
 
   test('servers that share a store follow the others while they are cut off themselves', async () => {
-    const [one, two] = await meet()
-    one.isCut = true
-    one.see('down', 'down')
-    await passTogether(4, one, two)
-    expect([one.verdicts(), two.verdicts()]).toEqual(['up up', 'up up'])
+    const [first, second] = await meet()
+    first.isCut = true
+    first.see('down', 'down')
+    await passTogether(4, first, second)
+    expect([first.verdicts(), second.verdicts()]).toEqual(['up up', 'up up'])
   })
 
   test('never show an old reason with a new verdict, although reasons arrive later than results', async () => {
-    const [one, two] = await meet()
-    one.see('down', 'up')
+    const [first, second] = await meet()
+    first.see('down', 'up')
     await new Promise(setImmediate)
-    const { endpoint, to } = two.changes.at(-1)!
-    expect([to, createReporter(two.fleet)(endpoint)]).toMatchObject([
+    const { endpoint, to } = second.changes.at(-1)!
+    expect([to, createReporter(second.fleet)(endpoint)]).toMatchObject([
       2,
       { reason: 'seen by ams/ams', awaitsReason: true },
     ])
   })
 
   test('servers that share a store use the view of the vantage of a client if views are on', async () => {
-    const [one, two] = await meet({ views: ['ams', 'ord'] })
-    one.see('down', 'up')
-    await passTogether(4, one, two)
-    expect([0, 1, 2].map((view) => two.verdicts(view))).toEqual(['down up', 'down up', 'up up'])
+    const [first, second] = await meet({ views: ['ams', 'ord'] })
+    first.see('down', 'up')
+    await passTogether(4, first, second)
+    expect([0, 1, 2].map((view) => second.verdicts(view))).toEqual(['down up', 'down up', 'up up'])
   })
 
   test('servers that share a store make the same drain when a pool with manual failback fails, and return its clients when the drain is cleared', async () => {
-    const [one, two] = await meet({ manualFailback: true })
-    for (const server of [one, two]) server.see('down', 'up')
-    await passTogether(4, one, two)
-    for (const server of [one, two]) server.see('up', 'up')
-    await passTogether(4, one, two)
-    expect([one.verdicts(), two.verdicts()]).toEqual(['up/drained up', 'up/drained up'])
-    const [drain] = two.fleet.overrides.inForce
-    expect([one, two].map(({ fleet }) => fleet.overrides.set.made.size)).toEqual([1, 1])
-    two.fleet.clear({ id: drain!.id, by: 'oncall', at: EPOCH })
-    await passTogether(4, one, two)
-    expect([one.verdicts(), two.verdicts()]).toEqual(['up up', 'up up'])
+    const [first, second] = await meet({ manualFailback: true })
+    for (const server of [first, second]) server.see('down', 'up')
+    await passTogether(4, first, second)
+    for (const server of [first, second]) server.see('up', 'up')
+    await passTogether(4, first, second)
+    expect([first.verdicts(), second.verdicts()]).toEqual(['up/drained up', 'up/drained up'])
+    const [drain] = second.fleet.overrides.inForce
+    expect([first, second].map(({ fleet }) => fleet.overrides.set.made.size)).toEqual([1, 1])
+    second.fleet.clear({ id: drain!.id, by: 'oncall', at: EPOCH })
+    await passTogether(4, first, second)
+    expect([first.verdicts(), second.verdicts()]).toEqual(['up up', 'up up'])
   })
 
   test.each([0, -3_600_000])(
     'the drain of an isolated server whose clock is off by %d ms ends when another has seen the pool up throughout',
     async (skewMs) => {
-      const [one, two, memory] = await meet({ manualFailback: true })
-      one.skewMs = skewMs
-      await passTogether(12, one, two)
+      const [first, second, memory] = await meet({ manualFailback: true })
+      first.skewMs = skewMs
+      await passTogether(12, first, second)
       memory.isLost = true
-      await passTogether(12, one, two)
+      await passTogether(12, first, second)
       for (const state of ['down', 'up'] as const) {
-        one.see(state, 'up')
-        await passTogether(4, one, two)
+        first.see(state, 'up')
+        await passTogether(4, first, second)
       }
-      expect([one.verdicts(), two.verdicts()]).toEqual(['up/drained up', 'up up'])
+      expect([first.verdicts(), second.verdicts()]).toEqual(['up/drained up', 'up up'])
       memory.isLost = false
-      await passTogether(30, one, two)
-      expect([one.verdicts(), two.verdicts()]).toEqual(['up up', 'up up'])
+      await passTogether(30, first, second)
+      expect([first.verdicts(), second.verdicts()]).toEqual(['up up', 'up up'])
     },
   )
 
   test.each([0, 20])(
     'a server adopts the drain of one that was lost before its start, if it reads it after %d s',
     async (seconds) => {
-      const [one, , memory] = await meet({ manualFailback: true })
-      await one.pass(12)
-      one.see('down', 'up')
-      await one.pass(2)
+      const [first, , memory] = await meet({ manualFailback: true })
+      await first.pass(12)
+      first.see('down', 'up')
+      await first.pass(2)
       const late = new TestServer('sin', [memory], { manualFailback: true })
       late.skewMs = 3_600_000
       late.see('up', 'up')
@@ -324,36 +324,36 @@ describe('servers that share a store', () => {
   })
 
   test('servers that share a store make no new drain when it is cleared while the pool is still down, but make one when the pool fails again', async () => {
-    const [one, two] = await meet({ manualFailback: true })
+    const [first, second] = await meet({ manualFailback: true })
     const see = async (state: 'up' | 'down') => {
-      for (const server of [one, two]) server.see(state, 'up')
-      await passTogether(4, one, two)
+      for (const server of [first, second]) server.see(state, 'up')
+      await passTogether(4, first, second)
     }
     await see('down')
-    one.fleet.clear({ id: one.fleet.overrides.inForce[0]!.id, by: 'oncall', at: EPOCH })
+    first.fleet.clear({ id: first.fleet.overrides.inForce[0]!.id, by: 'oncall', at: EPOCH })
     await see('down')
-    expect(two.fleet.overrides.inForce).toEqual([])
+    expect(second.fleet.overrides.inForce).toEqual([])
     await see('up')
     await see('down')
     // It flaps for 15 s first.
-    await passTogether(16, one, two)
-    expect(two.fleet.overrides.inForce).toHaveLength(1)
+    await passTogether(16, first, second)
+    expect(second.fleet.overrides.inForce).toHaveLength(1)
   })
 
   test('servers that share a store warn when one of them is lost, and report what the loss of a site would cost', async () => {
-    const [one, two] = await meet({ sites: ['ams', 'ord'] })
-    expect(lossesOfSites(one.fleet, { vantage: 'ams', name: 'ams' })).toEqual([
+    const [first, second] = await meet({ sites: ['ams', 'ord'] })
+    expect(lossesOfSites(first.fleet, { vantage: 'ams', name: 'ams' })).toEqual([
       { site: 'ams', missing: [] },
       { site: 'ord', missing: [] },
     ])
-    await one.pass(12)
-    expect(one.lines).toContain('warn: server ord/ord lost: last heartbeat 8 s ago')
-    await one.pass(60)
-    expect(one.fleet.problems.all).toMatchObject([{ message: expect.stringMatching(/last heartbeat 7\d s ago$/) }])
-    expect(lossesOfSites(one.fleet, { vantage: 'ams', name: 'ams' })[0]!.missing).toEqual([
+    await first.pass(12)
+    expect(first.lines).toContain('warn: server ord/ord lost: last heartbeat 8 s ago')
+    await first.pass(60)
+    expect(first.fleet.problems.all).toMatchObject([{ message: expect.stringMatching(/last heartbeat 7\d s ago$/) }])
+    expect(lossesOfSites(first.fleet, { vantage: 'ams', name: 'ams' })[0]!.missing).toEqual([
       'no other site has a name server',
     ])
-    expect(two.verdicts()).toBe('up up')
+    expect(second.verdicts()).toBe('up up')
   })
 
   test('it is unknown whether the loss of a site is survived if no check would notice it', async () => {
@@ -375,19 +375,19 @@ describe('servers that share a store', () => {
   })
 
   test('a server that is cut off claims of no site that it could be lost', async () => {
-    const [one] = await meet({ sites: ['ams', 'ord'] })
-    one.isCut = true
-    const losses = lossesOfSites(one.fleet, { vantage: 'ams', name: 'ams' })
+    const [first] = await meet({ sites: ['ams', 'ord'] })
+    first.isCut = true
+    const losses = lossesOfSites(first.fleet, { vantage: 'ams', name: 'ams' })
     expect(losses.map(({ unknown }) => unknown)).toEqual(Array(2).fill('this server is cut off: ask another one'))
   })
 
   test('servers that share a store do not claim that it could be lost while one of them confirms no healthy endpoint', async () => {
-    const [one, two] = await meet({ sites: ['ams', 'ord'] })
-    expect(lossOfStores(one.fleet).missing).toEqual([])
-    two.see('none', 'none')
-    await passTogether(4, one, two)
-    expect(lossOfStores(one.fleet).missing).toEqual(['the checks of ord/ord confirm no healthy endpoint of web'])
-    expect(lossOfStores(two.fleet).missing).toEqual(['this server sees no endpoint up with its own checks'])
+    const [first, second] = await meet({ sites: ['ams', 'ord'] })
+    expect(lossOfStores(first.fleet).missing).toEqual([])
+    second.see('none', 'none')
+    await passTogether(4, first, second)
+    expect(lossOfStores(first.fleet).missing).toEqual(['the checks of ord/ord confirm no healthy endpoint of web'])
+    expect(lossOfStores(second.fleet).missing).toEqual(['this server sees no endpoint up with its own checks'])
   })
 
   test('it is unknown whether the loss of all stores is survived while a source is failing', async () => {
@@ -398,20 +398,20 @@ describe('servers that share a store', () => {
   })
 
   test('it is unknown whether the loss of all stores is survived if a service depends on pushes', async () => {
-    const [one, two] = await meet({ sites: ['ams', 'ord'], check: { ...TCP, type: 'push', ttlMs: 30_000 } })
-    for (const target of one.fleet.endpointIndex.targets) one.fleet.push(target, { status: 'ok', reason: '' })
-    await passTogether(4, one, two)
-    expect(lossOfStores(one.fleet)).toEqual({
+    const [first, second] = await meet({ sites: ['ams', 'ord'], check: { ...TCP, type: 'push', ttlMs: 30_000 } })
+    for (const target of first.fleet.endpointIndex.targets) first.fleet.push(target, { status: 'ok', reason: '' })
+    await passTogether(4, first, second)
+    expect(lossOfStores(first.fleet)).toEqual({
       missing: [],
       unknown: 'without stores a push may reach only one server, and only pushes show the health of web',
     })
   })
 
   test('servers do not claim that their store could be lost while a service is answered only because one of them sees it up', async () => {
-    const [one, two] = await meet({ sites: ['ams', 'ord'] })
-    two.see('down', 'down')
-    await passTogether(4, one, two)
-    expect(lossOfStores(one.fleet).missing).toContain('the checks of ord/ord confirm no healthy endpoint of web')
+    const [first, second] = await meet({ sites: ['ams', 'ord'] })
+    second.see('down', 'down')
+    await passTogether(4, first, second)
+    expect(lossOfStores(first.fleet).missing).toContain('the checks of ord/ord confirm no healthy endpoint of web')
   })
 
   test('servers that share a store do not claim that a site could be lost while it is not known where name servers stand', async () => {

@@ -7,8 +7,8 @@ import { ExpectedOutages } from './problems/expected-outages.ts'
 import { findProblems } from './problems/find-problems.ts'
 import { Problems } from './problems/problems.ts'
 import { ServiceProblems, type UnservedSubject } from './problems/service-problems.ts'
-import { Announcer, digestOf } from './replication/announcer.ts'
-import type { Sharing } from './replication/entries/part-sharing.ts'
+import { Announcer, verdictDigest } from './replication/announcer.ts'
+import type { PartSharing } from './replication/entries/part-sharing.ts'
 import type { ServerBody } from './replication/entries/server-body.ts'
 import type { FleetProber } from './replication/fleet-prober.ts'
 import type { FleetSet, SetChange } from './replication/instructions/fleet-set.ts'
@@ -51,7 +51,7 @@ export class Fleet implements FleetView {
 
   readonly replication: Replication
   /** The parts through which features share their data with the other servers. */
-  readonly parts: Sharing
+  readonly parts: PartSharing
   readonly roster: Roster
   readonly overrides: FleetSet<Override>
   readonly challenges: FleetSet<Challenge>
@@ -273,7 +273,7 @@ export class Fleet implements FleetView {
   }
   /** A digest of all verdicts that this server steers by. */
   get digest(): string {
-    return digestOf(this.#endpointIndex)
+    return verdictDigest(this.#endpointIndex)
   }
   /** A digest of the endpoints of sources, for `sourcesDiffer`. */
   get sourceDigest(): string {

@@ -16,7 +16,7 @@ export type { UnservedSubject } from './problems/service-problems.ts'
 export {
   describeLosses,
   findGaps,
-  inputsOfLosses,
+  lossPredictionInputs,
   predictLosses,
   predictLossOfStores,
   stateBeforeLoss,
@@ -25,11 +25,11 @@ export { findUnreachedAddresses } from './problems/unreached-addresses.ts'
 export { DoubtExchange, type DoubtingProber } from './replication/doubt-exchange.ts'
 export { type ForeignFields, fieldsOf } from './replication/entries/fields-of.ts'
 export { goodFields, guardOf, TIME, type TypeGuard } from './replication/entries/foreign-data.ts'
-export { Levels } from './replication/entries/levels.ts'
+export { LeveledMap } from './replication/entries/leveled-map.ts'
 export type { SharedPart } from './replication/entries/part-sharing.ts'
 export { packMarks } from './replication/entries/passive-marks.ts'
 export { targetsToProbe } from './replication/entries/placed-targets.ts'
-export { readPublished } from './replication/entries/published-checks.ts'
+export { readPublishedChecks } from './replication/entries/published-checks.ts'
 export { SelfReport } from './replication/entries/self-report.ts'
 export type { SiteFlow } from './replication/entries/server-body.ts'
 export { EXPIRING_MAX, type QueryRates, type ServerBody } from './replication/entries/server-body.ts'
@@ -53,7 +53,7 @@ export type { SavedFleet } from './state/make-saved-fleet.ts'
 export { type RestoredFleet, readSavedFleet } from './state/read-saved-fleet.ts'
 export type { IndexedEndpoint } from './table/endpoint-index.ts'
 export { type EndpointIndex, indexEndpoints, reindexChanged, stateOn } from './table/endpoint-index.ts'
-export { copyTable, createTable, type Table, viewsOf } from './table/table.ts'
+export { copyTable, createTable, type Table, viewVantages } from './table/table.ts'
 export { type CountedAnswers, countsBefore } from './verdicts/capacity/counted-answers.ts'
 export type { SiteUse } from './verdicts/capacity/load-sharing.ts'
 export { type CapacityState, type MeasuredSite, NOBODY_MOVED, stepCapacity } from './verdicts/capacity/step-capacity.ts'
@@ -67,8 +67,8 @@ export {
   isInMaintenance,
   isKeptOut,
 } from './verdicts/records/endpoint-record.ts'
-export { backoffAt, type Move, Shed } from './verdicts/records/move.ts'
-export { type FamilyRecord, isEarly, type PoolRecord } from './verdicts/records/pool-record.ts'
+export { backoffAt, type ClientMove, Shed } from './verdicts/records/move.ts'
+export { type FamilyRecord, isEpisodeEarly, type PoolRecord } from './verdicts/records/pool-record.ts'
 export type { UnreliablePool } from './verdicts/unreliable/episodes.ts'
 export { describeOverload, type Overload } from './verdicts/unreliable/overloads.ts'
 export type { VerdictChange } from './verdicts/verdict-change.ts'

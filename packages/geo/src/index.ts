@@ -11,12 +11,12 @@ export {
   type AreaMatcher,
   type AreaRule,
   type AreaTable,
-  foldName,
+  foldPlaceName,
   formatMatcher,
   matcherKey,
 } from './areas/area-table.ts'
 export { matchArea, matchRule, namesPrefixOf } from './areas/match-area.ts'
-export { nameAreas, namedAreas } from './areas/named-areas.ts'
+export { areasNamedBy, namedAreas } from './areas/named-areas.ts'
 export { countryHint, readAreaKey } from './areas/read-area-key.ts'
 export { compileClientMaps } from './client-maps/compile-client-maps.ts'
 export { explainOrder } from './client-maps/explain-order.ts'
@@ -38,9 +38,9 @@ export {
   type TableProblem,
   withoutTableComments,
 } from './geofeed/network-table.ts'
-export { Learner, type Lesson, NETWORKS_MAX } from './learnt/learn.ts'
+export { Learner, type LearningResult, NETWORKS_MAX } from './learnt/learn.ts'
 export {
-  asnOf,
+  asnOfGroup,
   formatLearnt,
   groupRows,
   LEARNT_LIFE_MS,
@@ -59,10 +59,10 @@ export { type Database, openDatabaseOctets } from './mmdb/database.ts'
 export { defaultDatabase, isDefaultDatabase } from './mmdb/default-database.ts'
 export { CELL_KM } from './mmdb/schema.ts'
 export { type NumberedSpace, walkTogether } from './mmdb/walk-together.ts'
-export { type AllNetworks, mapAllNetworks, type Network } from './places/all-networks.ts'
+export { type AllNetworks, type AutonomousSystem, mapAllNetworks } from './places/all-networks.ts'
 export { findAirportOfSite, findPlace, findPlaceOfSite, type NamedPlace } from './places/find-place.ts'
 export { countryAt } from './places/gazetteer.ts'
-export { type KnownNames, knownNames } from './places/known-names.ts'
+export { type KnownNames, readKnownNames } from './places/known-names.ts'
 export { type Located, locate, unwrapAddress } from './places/locate.ts'
 export { mapPlaces, type PlaceMap } from './places/place-map.ts'
 export { POPULATIONS } from './population/populations.ts'

@@ -40,7 +40,7 @@ export interface MapRule {
 export type RulePhase = 'stands' | 'ends soon' | 'is over'
 
 /** The phase of a rule at a time, in epoch milliseconds. */
-export function phaseOf(
+export function rulePhaseAt(
   { until, endsSoonFrom = until }: Pick<MapRule, 'until' | 'endsSoonFrom'>,
   now: number,
 ): RulePhase {
@@ -90,7 +90,7 @@ function rulesKey(rules: readonly MapRule[], now: number): string {
   if (known?.now === now) return known.key
   const hash = createHash('sha256')
   for (const rule of rules) {
-    const phase = rule.until === undefined ? '' : phaseOf(rule, now)
+    const phase = rule.until === undefined ? '' : rulePhaseAt(rule, now)
     hash.update(
       `${formatPrefix(rule.prefix)} ${rule.sites.join()} ${rule.at?.latitude} ${rule.at?.longitude} ${rule.view ?? 0} ${phase}\n`,
     )

@@ -4,12 +4,12 @@ import type { BinaryTrie } from '@windrose/ip'
  * Merges two tries: takes `first`, or `second` where that knows more. `rank` measures how much a leaf knows: 0 for nothing, which
  * only leaf 0 has, up to 2 for everything. If both are equal, `first` wins.
  */
-export function fillGaps(trie: BinaryTrie, first: number, second: number, rank: (leaf: number) => number): number {
+export function mergeTries(trie: BinaryTrie, first: number, second: number, rank: (leaf: number) => number): number {
   if (second === 0 || (first >= 0 && rank(first) === 2)) return first
   if (first === 0) return second
   if (first >= 0 && second >= 0) return rank(second) > rank(first) ? second : first
-  const zero = fillGaps(trie, halfOf(trie, first, 0), halfOf(trie, second, 0), rank)
-  return trie.join(zero, fillGaps(trie, halfOf(trie, first, 1), halfOf(trie, second, 1), rank))
+  const zero = mergeTries(trie, halfOf(trie, first, 0), halfOf(trie, second, 0), rank)
+  return trie.join(zero, mergeTries(trie, halfOf(trie, first, 1), halfOf(trie, second, 1), rank))
 }
 
 /** A layer over a trie: its own leaves, and 0 where it changes nothing. */

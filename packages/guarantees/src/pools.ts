@@ -3,13 +3,13 @@ import type { Endpoint, Pool, Service } from '@windrose/steering'
 import { formatPoolId, serviceOfId } from '@windrose/text'
 
 /** The service and all services that are nested in it. */
-export function treeOf(service: Service): readonly Service[] {
-  return [service, ...service.pools.flatMap(({ nested }) => (nested === undefined ? [] : treeOf(nested.service)))]
+export function serviceTree(service: Service): readonly Service[] {
+  return [service, ...service.pools.flatMap(({ nested }) => (nested === undefined ? [] : serviceTree(nested.service)))]
 }
 
 /** The pools of a tree that have endpoints, or wait for some. */
 export function leafPools(service: Service): readonly Pool[] {
-  return treeOf(service).flatMap(({ pools }) => pools.filter(({ nested }) => nested === undefined))
+  return serviceTree(service).flatMap(({ pools }) => pools.filter(({ nested }) => nested === undefined))
 }
 
 /** Whether all its clients leave a full site for any other that they can get. Nested services spill only in part. */
@@ -56,9 +56,9 @@ export function withFilledPools(service: Service, firstRow: number): Service {
     const target = new Uint8Array(Uint32Array.of(0xffffffff, index).buffer)
     return { index, id: `source/${index}`, kind, target, label: `source ${index - firstRow}`, weight: 1 }
   }
-  const fill = (one: Service): Service => ({
-    ...one,
-    pools: one.pools.map((pool): Pool => {
+  const fill = (member: Service): Service => ({
+    ...member,
+    pools: member.pools.map((pool): Pool => {
       if (pool.nested !== undefined) return { ...pool, nested: { ...pool.nested, service: fill(pool.nested.service) } }
       if (pool.endpoints.length > 0) return pool
       return { ...pool, endpoints: kinds.length === 0 ? [invent('ipv4')] : kinds.map(invent) }
@@ -71,7 +71,7 @@ export function withFilledPools(service: Service, firstRow: number): Service {
  * A key that is equal for services that send the same clients to the same sites, so that a thousand alike take one proof. Where ties
  * between endpoints can matter, the name is part of it, because it breaks them.
  */
-export function shapeOf(service: Service, stateOf: (row: number) => number): string {
+export function serviceShapeKey(service: Service, stateOf: (row: number) => number): string {
   const { name, index: _, pools, ...settings } = service
   const endpoints = pools.flatMap((pool) => pool.endpoints)
   const hasTies =

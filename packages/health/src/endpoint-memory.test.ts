@@ -4,12 +4,12 @@ import fc from 'fast-check'
 import {
   type EndpointMemory,
   isStale,
-  loadMemory,
+  loadEndpointMemory,
   NO_MEMORY,
-  remember,
   returnedAt,
-  saveMemory,
-  withoutDoubts,
+  saveEndpointMemory,
+  updateMemory,
+  withoutOwnDoubts,
 } from './endpoint-memory.ts'
 import { TargetState } from './target-state.ts'
 
@@ -21,7 +21,7 @@ const START = 10 * MINUTE
 function history(text: string): EndpointMemory {
   return text.split(' ').reduce((memory, turn) => {
     const state = turn.startsWith('U') ? TargetState.up : TargetState.down
-    return remember(memory, state, START + Number(turn.slice(1)) * 1000)
+    return updateMemory(memory, state, START + Number(turn.slice(1)) * 1000)
   }, NO_MEMORY)
 }
 const flapsFor = (memory: EndpointMemory, seconds: number): number => {
@@ -52,8 +52,8 @@ test('an endpoint has recovered when it is up and no longer flapping; one that n
 
 test('the memory of an endpoint is the same object while nothing changes', () => {
   const memory = history('U0')
-  expect(remember(memory, TargetState.none, START + 1)).toBe(memory)
-  expect(remember(memory, TargetState.failing, START + 1)).toBe(memory)
+  expect(updateMemory(memory, TargetState.none, START + 1)).toBe(memory)
+  expect(updateMemory(memory, TargetState.failing, START + 1)).toBe(memory)
 })
 
 test('a saved memory behaves the same after a restart', async () => {
@@ -64,10 +64,10 @@ test('a saved memory behaves the same after a restart', async () => {
       let memory = NO_MEMORY
       for (const [isUp, elapsed] of steps) {
         now += elapsed
-        memory = remember(memory, isUp ? TargetState.up : TargetState.down, now)
+        memory = updateMemory(memory, isUp ? TargetState.up : TargetState.down, now)
       }
-      const loaded = loadMemory(JSON.parse(JSON.stringify(saveMemory(memory, now))), START)
-      const look = (one: EndpointMemory, from: number) => [one.verdict, from < one.flapsUntil]
+      const loaded = loadEndpointMemory(JSON.parse(JSON.stringify(saveEndpointMemory(memory, now))), START)
+      const look = (kept: EndpointMemory, from: number) => [kept.verdict, from < kept.flapsUntil]
       expect(look(loaded, START + later)).toEqual(look(memory, now + later))
     }),
   )
@@ -84,25 +84,31 @@ test('a pause of the process adds at most one beat to its clock', () => {
 
 test('a verdict without a vote becomes stale at the time that was first given, also across a restart, until a vote comes', () => {
   const unvoted = [1000, 9000].reduce(
-    (memory, ms) => remember(memory, TargetState.none, START, () => START + ms),
+    (memory, ms) => updateMemory(memory, TargetState.none, START, () => START + ms),
     history('U0'),
   )
   expect([999, 1000].map((ms) => isStale(unvoted, START + ms))).toEqual([false, true])
-  expect([999, 1000].map((ms) => isStale(loadMemory(saveMemory(unvoted, START + ms), 0), 0))).toEqual([false, true])
-  expect(remember(unvoted, TargetState.up, START + 2000)).toEqual(history('U0'))
+  expect([999, 1000].map((ms) => isStale(loadEndpointMemory(saveEndpointMemory(unvoted, START + ms), 0), 0))).toEqual([
+    false,
+    true,
+  ])
+  expect(updateMemory(unvoted, TargetState.up, START + 2000)).toEqual(history('U0'))
 })
 
 test('a server that finds itself cut off forgets that votes were missing, unless the verdict is stale already', () => {
   const voted = history('U0')
   const unvoted = { ...voted, staleAt: START + 1000 }
-  expect([withoutDoubts(unvoted, START), withoutDoubts({ ...voted, isRecalled: true }, START)]).toEqual([voted, voted])
-  expect(withoutDoubts(unvoted, START + 1000)).toBe(unvoted)
+  expect([withoutOwnDoubts(unvoted, START), withoutOwnDoubts({ ...voted, isRecalled: true }, START)]).toEqual([
+    voted,
+    voted,
+  ])
+  expect(withoutOwnDoubts(unvoted, START + 1000)).toBe(unvoted)
 })
 
 test('a saved memory keeps its times, and is recalled until the first vote', () => {
   for (const memory of [history('U0'), history('U0 D10 U20 D30')]) {
-    const loaded = loadMemory(saveMemory(memory, START + 31_000), START + 31_000)
-    expect([loaded, remember(loaded, memory.verdict, START + 32_000)]).toEqual([
+    const loaded = loadEndpointMemory(saveEndpointMemory(memory, START + 31_000), START + 31_000)
+    expect([loaded, updateMemory(loaded, memory.verdict, START + 32_000)]).toEqual([
       { ...memory, isRecalled: true },
       memory,
     ])
@@ -111,11 +117,14 @@ test('a saved memory keeps its times, and is recalled until the first vote', () 
 
 test('a change of role is no fall, the death of a passive endpoint is one, and a restart keeps the role', () => {
   const turn = (memory, role) =>
-    remember(memory, role === 'active' ? TargetState.up : TargetState.down, START, undefined, role === 'passive')
+    updateMemory(memory, role === 'active' ? TargetState.up : TargetState.down, START, undefined, role === 'passive')
   const passive = ['passive', 'active', 'passive', 'active', 'passive'].reduce(turn, NO_MEMORY)
   expect(passive).toMatchObject({ passive: 'now', falls: 0, steppedDownAt: START })
   const dead = turn(passive, 'dead')
   expect(dead).toMatchObject({ passive: 'before', falls: 1, steppedDownAt: undefined })
-  expect([passive, dead].map((one) => loadMemory(saveMemory(one, START), 0).passive)).toEqual(['now', 'before'])
+  expect([passive, dead].map((kept) => loadEndpointMemory(saveEndpointMemory(kept, START), 0).passive)).toEqual([
+    'now',
+    'before',
+  ])
   expect(turn(dead, 'active').passive).toBeUndefined()
 })

@@ -40,7 +40,7 @@ export const NO_MEMORY: EndpointMemory = {
  *
  * Without a vote, `staleAt` is asked once when the verdict becomes stale. Must not be called while this server is cut off.
  */
-export function remember(
+export function updateMemory(
   memory: EndpointMemory,
   state: TargetState,
   now: LivedTime,
@@ -87,7 +87,7 @@ export function withoutFall(memory: EndpointMemory, before: EndpointMemory): End
  * Takes back the latest doubts about an endpoint, for a server that finds itself cut off: the missing votes and failed probes of the last
  * moments were its own fault.
  */
-export function withoutDoubts(memory: EndpointMemory, now: LivedTime): EndpointMemory {
+export function withoutOwnDoubts(memory: EndpointMemory, now: LivedTime): EndpointMemory {
   const staleAt = isStale(memory, now) ? memory.staleAt : NO_END
   return staleAt === memory.staleAt && !memory.isRecalled ? memory : { ...memory, staleAt, isRecalled: false }
 }
@@ -120,7 +120,7 @@ export type SavedMemory = readonly [
 ]
 
 /** Converts a memory to its format on disk. */
-export function saveMemory(memory: EndpointMemory, now: LivedTime): SavedMemory {
+export function saveEndpointMemory(memory: EndpointMemory, now: LivedTime): SavedMemory {
   const { verdict, turnedAt, falls, fellAt, flapsUntil } = memory
   const age = (at: LivedTime): number => Math.min(MAX_MS, Math.round(elapsedMs(at, now)))
   const flapsFor = Math.max(0, Math.round(elapsedMs(now, flapsUntil)))
@@ -130,7 +130,7 @@ export function saveMemory(memory: EndpointMemory, now: LivedTime): SavedMemory 
 }
 
 /** Restores a memory from its format on disk. */
-export function loadMemory(saved: SavedMemory, now: LivedTime): EndpointMemory {
+export function loadEndpointMemory(saved: SavedMemory, now: LivedTime): EndpointMemory {
   const [verdict, turned, falls, fell, flapsFor, , stale, passive] = saved
   const staleAt = stale === 1 ? now : NO_END
   const at = (age: number): LivedTime => (age >= MAX_MS ? LONG_AGO : addMs(now, -age))

@@ -21,7 +21,7 @@ test('an unreliable target keeps its share until it is clean, however long it ha
 })
 
 const add = (score, results, pace) =>
-  [...results].reduce((one, result) => addToScore(one, SAMPLES[result], pace), score)
+  [...results].reduce((sum, result) => addToScore(sum, SAMPLES[result], pace), score)
 
 test('quick samples give only an early verdict, and then count no more', () => {
   const early = add(scoreOf('x'), 'x.x.x', 'quick')

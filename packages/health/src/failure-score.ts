@@ -24,13 +24,13 @@ export interface FailureScore {
  * How one sample has ended. `stalled`: the probe has passed, but its first attempt to connect has timed out. TCP hides most packet loss
  * from one small request, so this is the better sign of it.
  */
-export type Sample = 'passed' | 'stalled' | 'failed'
+export type SampleOutcome = 'passed' | 'stalled' | 'failed'
 
 /** Whether a sample is one of the schedule, or an extra one while its target is in doubt. */
-export type Pace = 'regular' | 'quick'
+export type SamplePace = 'regular' | 'quick'
 
 /** The points that a sample adds. Quick samples are many, so chance and one short trouble must spoil more of them. */
-const POINTS: Readonly<Record<Pace, Readonly<Record<Sample, number>>>> = {
+const POINTS: Readonly<Record<SamplePace, Readonly<Record<SampleOutcome, number>>>> = {
   regular: { passed: -8, stalled: 60, failed: 100 },
   quick: { passed: -8, stalled: 48, failed: 80 },
 }
@@ -52,8 +52,8 @@ export const PROBES_TO_CLEAN: number = Math.ceil(POINTS_MAX / -POINTS.regular.pa
  */
 export function addToScore(
   score: FailureScore | undefined,
-  sample: Sample,
-  pace: Pace = 'regular',
+  sample: SampleOutcome,
+  pace: SamplePace = 'regular',
 ): FailureScore | undefined {
   if (pace === 'quick' && hasVerdict(score)) return score
   const points = Math.min(POINTS_MAX, (score?.points ?? 0) + POINTS[pace][sample])
@@ -71,7 +71,7 @@ export function addToScore(
 }
 
 /** How much of a failure a sample is. */
-export function failureIn(sample: Sample): number {
+export function failureIn(sample: SampleOutcome): number {
   return Math.max(0, POINTS.regular[sample] / POINTS.regular.failed)
 }
 

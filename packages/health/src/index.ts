@@ -45,7 +45,7 @@ export {
   usesTls,
 } from './checks/check.ts'
 export {
-  allOf,
+  allChecksRule,
   type CheckLeaf,
   type CheckRule,
   evaluateRule,
@@ -77,14 +77,14 @@ export {
   isAlive,
   isForgotten,
   isStale,
-  loadMemory,
+  loadEndpointMemory,
   NO_MEMORY,
-  remember,
   returnedAt,
   type SavedMemory,
-  saveMemory,
-  withoutDoubts,
+  saveEndpointMemory,
+  updateMemory,
   withoutFall,
+  withoutOwnDoubts,
 } from './endpoint-memory.ts'
 export {
   addToScore,
@@ -93,9 +93,9 @@ export {
   hasVerdict,
   isSuspect,
   PASSES_FOR_A_FAILURE,
-  type Pace,
   PROBES_TO_CLEAN,
-  type Sample,
+  type SampleOutcome,
+  type SamplePace,
 } from './failure-score.ts'
 export { explainPush, PUSH_STATUSES, type Push, type PushStatus, stateOfPush } from './push.ts'
 export { applyResult, isInTransition, type RiseFall, UNSEEN } from './rise-fall.ts'
@@ -126,13 +126,13 @@ export {
 } from './targets/target-detail.ts'
 export {
   changedPositions,
+  createTargetList,
   goneFrom,
-  listTargets,
   positionsIn,
   renewList,
   type TargetIds,
   type TargetList,
 } from './targets/target-list.ts'
 export { findTwins, probeText, timingText } from './targets/twins.ts'
-export { hasFamily, mayVote } from './targets/vantages.ts'
-export { countVotes, seenUpAnywhere, type Vote, type Votes, vantageView } from './vote.ts'
+export { mayVote, reachesFamily } from './targets/vantages.ts'
+export { countVotes, seenUpAnywhere, type Vote, type VoteTally, vantageView } from './vote.ts'

@@ -8,8 +8,8 @@ const textOf = (states: Uint8Array): string => [...states].map((state) => LETTER
 
 /** `ams:UD ord:DD`: the vantage of each reporter, and its state for each target. */
 function vote(text: string, own = '?'): string {
-  const votes = text.split(' ').flatMap((one): Vote[] => {
-    const [vantage = '', states = ''] = one.split(':')
+  const votes = text.split(' ').flatMap((word): Vote[] => {
+    const [vantage = '', states = ''] = word.split(':')
     return states === '' ? [] : [{ vantage, states: statesOf(states) }]
   })
   const { global, basis } = countVotes(votes, statesOf(own.padEnd(votes[0]?.states.length ?? 1, '?')))

@@ -8,7 +8,7 @@ export interface Vote {
 }
 
 /** The counted votes for every target, by position. */
-export interface Votes {
+export interface VoteTally {
   readonly global: Uint8Array
   /** By vantage: the verdict of that vantage alone. */
   readonly vantages: ReadonlyMap<string, Uint8Array>
@@ -20,7 +20,7 @@ export interface Votes {
  * Counts the votes for every target. Each vantage has one vote, however many reporters it has: first the reporters of each vantage are
  * counted, then the vantages. If no reporter knows the state of any target, this server's own checks decide, unless they see nothing up.
  */
-export function countVotes(votes: readonly Vote[], own: Uint8Array): Votes {
+export function countVotes(votes: readonly Vote[], own: Uint8Array): VoteTally {
   const places = new Map<string, Uint8Array[]>()
   for (const { vantage, states } of votes) {
     const together = places.get(vantage)
@@ -35,7 +35,7 @@ export function countVotes(votes: readonly Vote[], own: Uint8Array): Votes {
 }
 
 /** The results of one vantage. Targets on which it has none get the common result. */
-export function vantageView({ vantages }: Votes, vantage: string, global: Uint8Array): Uint8Array {
+export function vantageView({ vantages }: VoteTally, vantage: string, global: Uint8Array): Uint8Array {
   const own = vantages.get(vantage)
   return own === undefined ? global : global.map((state, i) => own[i] || state)
 }

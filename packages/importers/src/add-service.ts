@@ -1,8 +1,16 @@
 import { formatDuration } from '@windrose/text'
-import { type Draft, Noted, type Origin, type Section, section, valueKey, type YamlValue } from './draft.ts'
+import {
+  type Draft,
+  type SourceOrigin,
+  section,
+  ValueWithOrigin,
+  valueKey,
+  type YamlSection,
+  type YamlValue,
+} from './draft.ts'
 import { entryName } from './names.ts'
-import type { Areas, Draw, Plan, PlannedEndpoint, SiteSelection } from './plan.ts'
-import { familyOf, isSingle, rivalKey, simplifyPlan, styleKey } from './simplify-plan.ts'
+import type { AnswerPlan, Areas, EndpointDraw, PlannedEndpoint, SiteSelection } from './plan.ts'
+import { isSingle, plannedEndpointType, rivalKey, simplifyPlan, styleKey } from './simplify-plan.ts'
 
 /** What an importer says about a service that it wants to add. */
 export interface ServiceRequest {
@@ -10,13 +18,13 @@ export interface ServiceRequest {
   readonly name: string
   /** The service's `ttl`, as `ttlValue` makes it. */
   readonly ttl: YamlValue | undefined
-  readonly origin: Origin
+  readonly origin: SourceOrigin
   /** The name of the service in the source. Equal services without such a name are merged. */
   readonly own?: string | undefined
 }
 
 /** Adds a service for a plan and returns its name. Undefined if the plan has no endpoints. */
-export function addService(draft: Draft, plan: Plan, request: ServiceRequest): string | undefined {
+export function addPlannedService(draft: Draft, plan: AnswerPlan, request: ServiceRequest): string | undefined {
   const simple = simplifyPlan(plan)
   return simple === undefined ? undefined : writeService(draft, simple, request)
 }
@@ -30,7 +38,7 @@ export function ttlValue(max: number, min: number = max / 2): YamlValue | undefi
 
 const WEEK = 7 * 86_400
 
-function writeService(draft: Draft, plan: Plan, request: ServiceRequest, isNested = false): string {
+function writeService(draft: Draft, plan: AnswerPlan, request: ServiceRequest, isNested = false): string {
   const { name, ttl, origin, own } = request
   const choice: SiteSelection =
     'draw' in plan ? { by: 'order', sites: new Map([[plan.site ?? 'main', { plan }]]) } : plan
@@ -40,8 +48,8 @@ function writeService(draft: Draft, plan: Plan, request: ServiceRequest, isNeste
   const draws = [...pools.values()].flatMap((pool) => ('draw' in pool ? [pool] : []))
   const checks = mostCommon(draws.flatMap(({ endpoints }) => endpoints.map((endpoint) => endpoint.checks ?? [])))
   const hasNext = by instanceof Map ? (by as Areas).values().some((area) => area.sites.length > 1) : sites.size > 1
-  const printed = [...pools].map(([site, pool]): [string, YamlValue] => {
-    return [site, 'draw' in pool ? pool.endpoints.map((one) => endpointValue(one, checks)) : pool]
+  const entries = [...pools].map(([site, pool]): [string, YamlValue] => {
+    return [site, 'draw' in pool ? pool.endpoints.map((endpoint) => endpointValue(endpoint, checks)) : pool]
   })
   const service = section({
     policy: 'draw' in plan ? plan.draw : policyOf(choice, style.draw),
@@ -52,27 +60,27 @@ function writeService(draft: Draft, plan: Plan, request: ServiceRequest, isNeste
     panic: (isNested || hasNext) && draws.some(needsPanic) ? style.panic : undefined,
     below_panic: hasNext && by !== 'order' && mayPanic(choice) ? 'move_all' : undefined,
     ttl,
-    pools: new Map(printed),
+    pools: new Map(entries),
   })
   return draft.service(name, service, origin, own)
 }
 
 /** How the service selects endpoints in all pools: like its first site with several endpoints. */
-function styleOf({ by, sites }: SiteSelection): Draw {
+function styleOf({ by, sites }: SiteSelection): EndpointDraw {
   const draws = [...sites.values()].flatMap(({ plan }) => ('draw' in plan ? [plan] : []))
   const style = draws.find(({ endpoints }) => !isSingle(endpoints)) ?? draws[0]
   if (by === 'weight' || by === 'each' || style === undefined) return DRAWN
   // `answers` does not reach into a pool that is a service. If there is one, the sites that need the key become services too.
   const targets = draws.flatMap(({ endpoints }) => endpoints.map(({ target }) => target))
-  const isAlike = (draw: Draw): boolean => isSingle(draw.endpoints) || styleKey(draw) === styleKey(style)
+  const isAlike = (draw: EndpointDraw): boolean => isSingle(draw.endpoints) || styleKey(draw) === styleKey(style)
   const isFlat = draws.length === sites.size && draws.every(isAlike) && new Set(targets).size === targets.length
   return isFlat ? style : { ...style, answers: undefined }
 }
 
-const DRAWN: Draw = { draw: 'weighted', endpoints: [], panic: 0 }
+const DRAWN: EndpointDraw = { draw: 'weighted', endpoints: [], panic: 0 }
 
 interface PoolSource {
-  readonly style: Draw
+  readonly style: EndpointDraw
   readonly request: ServiceRequest
 }
 
@@ -81,18 +89,19 @@ function splitPools(
   draft: Draft,
   { by, sites }: SiteSelection,
   { style, request }: PoolSource,
-): Map<string, Draw | Section> {
+): Map<string, EndpointDraw | YamlSection> {
   const { name, own, origin } = request
   const taken = new Set<string>()
   const most = Math.max(...[...sites.values()].map(({ weight = 0 }) => weight))
-  const pools = [...sites].map(([site, { plan, ...part }]): [string, Draw | Section] => {
+  const pools = [...sites].map(([site, { plan, ...part }]): [string, EndpointDraw | YamlSection] => {
     const weight = part.weight && fitWeight(part.weight, most)
-    const isAlike = (draw: Draw): boolean =>
+    const isAlike = (draw: EndpointDraw): boolean =>
       by === 'each' || isSingle(draw.endpoints) || (by !== 'weight' && styleKey(draw) === styleKey(style))
     // An address can be in a service only once.
     if ('draw' in plan && isAlike(plan) && !plan.endpoints.some(({ target }) => taken.has(target))) {
       for (const { target } of plan.endpoints) taken.add(target)
-      const endpoints = by === 'weight' ? plan.endpoints.map((one) => ({ ...one, weight })) : fitWeights(plan.endpoints)
+      const endpoints =
+        by === 'weight' ? plan.endpoints.map((endpoint) => ({ ...endpoint, weight })) : fitWeights(plan.endpoints)
       return [draft.site(site), { ...plan, endpoints }]
     }
     const nested = {
@@ -114,8 +123,8 @@ function crossesSites(draft: Draft, { sites, keepsSite }: SiteSelection, { name,
     .map(({ plan }) => familiesOf(plan))
     .toArray()
   // The families of a name are unknown: it counts like the addresses beside it.
-  const known = ['ipv4', 'ipv6'].filter((family) => served.some((one) => one.includes(family))).join(' ')
-  const families = served.map((one) => (/cname|alias/.test(one) ? known : one))
+  const known = ['ipv4', 'ipv6'].filter((family) => served.some((kinds) => kinds.includes(family))).join(' ')
+  const families = served.map((kinds) => (/cname|alias/.test(kinds) ? known : kinds))
   // Other programs evaluate each family separately, even if a site has both.
   if (new Set(families).size === 1) return sites.size > 1 && families[0] === 'ipv4 ipv6'
   if (keepsSite !== true) return true
@@ -126,7 +135,7 @@ function crossesSites(draft: Draft, { sites, keepsSite }: SiteSelection, { name,
   return false
 }
 
-function policyOf({ by, sites }: SiteSelection, draw: Draw['draw']): YamlValue {
+function policyOf({ by, sites }: SiteSelection, draw: EndpointDraw['draw']): YamlValue {
   if (by === 'weight' || by === 'each') return 'weighted'
   const draws = draw === 'all' ? [] : [draw]
   const steps = [stepOf({ by, sites }, draws), ...draws]
@@ -149,22 +158,22 @@ function nearestStep(bias?: YamlValue): YamlValue {
 }
 
 /** A `geo` step, in which the clients of an area get only the sites of that area. */
-function geoStep(by: Areas, all: readonly string[], draws: readonly string[]): Section {
+function geoStep(by: Areas, all: readonly string[], draws: readonly string[]): YamlSection {
   const areas = new Map<string, YamlValue>()
   for (const [area, { sites, byDistance, origin = {} }] of by) {
     const listed = sites.map(entryName)
     const nearest = section({ sites: [listed], policy: [nearestStep(), ...draws] })
-    areas.set(area, new Noted(byDistance === true ? nearest : listed, origin))
+    areas.set(area, new ValueWithOrigin(byDistance === true ? nearest : listed, origin))
   }
   const isFenced = by.values().some(({ sites }) => sites.length < all.length)
   return section({ areas, fence: isFenced || undefined })
 }
 
 /** The address families of a plan's endpoints. */
-function familiesOf(plan: Plan): string {
+function familiesOf(plan: AnswerPlan): string {
   const families =
     'draw' in plan
-      ? plan.endpoints.map(familyOf)
+      ? plan.endpoints.map(plannedEndpointType)
       : plan.sites
           .values()
           .map((part) => familiesOf(part.plan))
@@ -180,7 +189,7 @@ function mostCommon(lists: readonly (readonly YamlValue[])[]): readonly YamlValu
 }
 
 /** Whether the required share of healthy endpoints has another effect than windrose's default of one half. */
-function needsPanic({ panic, endpoints }: Draw): boolean {
+function needsPanic({ panic, endpoints }: EndpointDraw): boolean {
   if (panic === 0.5) return false
   const active = endpoints.filter(({ standby }) => standby !== true)
   return Map.groupBy(active, rivalKey(active))
@@ -192,7 +201,7 @@ function needsPanic({ panic, endpoints }: Draw): boolean {
 }
 
 /** Whether a site can have too few endpoints up while it has some. The other programs then move all its clients. */
-function mayPanic(plan: Plan): boolean {
+function mayPanic(plan: AnswerPlan): boolean {
   if (!('draw' in plan)) return plan.sites.values().some((part) => mayPanic(part.plan))
   const active = plan.endpoints.filter(({ standby }) => standby !== true)
   return Map.groupBy(active, rivalKey(active))
@@ -205,10 +214,10 @@ function mayPanic(plan: Plan): boolean {
 
 /** Converts weights to what windrose accepts: whole numbers up to 65,535, and none if all are equal. */
 function fitWeights(endpoints: readonly PlannedEndpoint[]): PlannedEndpoint[] {
-  const keyOf = rivalKey(endpoints)
-  const groups = Map.groupBy(endpoints, keyOf)
+  const rivalGroup = rivalKey(endpoints)
+  const groups = Map.groupBy(endpoints, rivalGroup)
   return endpoints.map((endpoint) => {
-    const weights = groups.get(keyOf(endpoint))!.map(({ weight = 1 }) => weight)
+    const weights = groups.get(rivalGroup(endpoint))!.map(({ weight = 1 }) => weight)
     const most = Math.max(...weights)
     const { weight = 1 } = endpoint
     if (weights.every((other) => other === most) && most > 0) return { ...endpoint, weight: undefined }
@@ -231,5 +240,5 @@ function endpointValue(
   const own = valueKey(checks) === valueKey(common) ? undefined : checks
   const options = section({ weight: weight === 1 ? undefined : weight, standby, checks: own })
   const isPlain = as === undefined && options.size === 0
-  return new Noted(isPlain ? target : new Map([[as ?? 'address', target], ...options]), { beside: comment })
+  return new ValueWithOrigin(isPlain ? target : new Map([[as ?? 'address', target], ...options]), { beside: comment })
 }

@@ -19,7 +19,7 @@ export interface AreaCodes {
 }
 
 /** Returns `continent:EU`, `country:DE` or `subdivision:US/CA`, for codes in any case; undefined if a code is invalid. */
-export function areaOf(codes: AreaCodes): string | undefined {
+export function areaFromCodes(codes: AreaCodes): string | undefined {
   const { continent = '', country = '', subdivision = '' } = codes
   return formatArea(continent.toUpperCase(), country.toUpperCase(), subdivision.toUpperCase())
 }

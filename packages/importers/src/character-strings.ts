@@ -1,7 +1,7 @@
 /** Splits a string of a master file, without its quotes, that has more than 255 octets. A shorter one is returned as it is. */
 export function splitString(text: string): string {
-  const octets = (text.match(/\\\d{3}|\\?[\s\S]/gu) ?? []).flatMap((one) =>
-    /^[\0-\x7f]+$/.test(one) ? one : [...Buffer.from(one.replace('\\', ''))].map(formatOctet),
+  const octets = (text.match(/\\\d{3}|\\?[\s\S]/gu) ?? []).flatMap((unit) =>
+    /^[\0-\x7f]+$/.test(unit) ? unit : [...Buffer.from(unit.replace('\\', ''))].map(formatOctet),
   )
   return octets.length <= STRING_MAX ? text : formatStrings(octets)
 }

@@ -1,15 +1,15 @@
 import type { Position } from '@windrose/text'
-import type { Finding } from './finding.ts'
+import type { ImportFinding } from './finding.ts'
 import { freeName } from './names.ts'
 import type { Piece } from './piece.ts'
 
 /** A value of windrose.yaml. Mappings keep their order, even if keys look like numbers. */
-export type YamlValue = string | number | boolean | readonly YamlValue[] | Section | Noted
+export type YamlValue = string | number | boolean | readonly YamlValue[] | YamlSection | ValueWithOrigin
 /** A mapping of windrose.yaml. */
-export type Section = Map<string, YamlValue>
+export type YamlSection = Map<string, YamlValue>
 
 /** The position of an entry in the source, with its comments there. */
-export interface Origin {
+export interface SourceOrigin {
   readonly position?: Position | undefined
   /** Comments for the lines above it. */
   readonly above?: readonly string[] | undefined
@@ -18,11 +18,11 @@ export interface Origin {
 }
 
 /** A value with its origin. */
-export class Noted {
+export class ValueWithOrigin {
   readonly value: YamlValue
-  readonly origin: Origin
+  readonly origin: SourceOrigin
 
-  constructor(value: YamlValue, origin: Origin) {
+  constructor(value: YamlValue, origin: SourceOrigin) {
     this.value = value
     this.origin = origin
   }
@@ -34,7 +34,7 @@ export class Noted {
 }
 
 /** A mapping without the undefined entries. */
-export function section(entries: Readonly<Record<string, YamlValue | undefined>>): Section {
+export function section(entries: Readonly<Record<string, YamlValue | undefined>>): YamlSection {
   return new Map(Object.entries(entries).filter((entry): entry is [string, YamlValue] => entry[1] !== undefined))
 }
 
@@ -45,14 +45,14 @@ export function valueKey(value: unknown): string {
 
 /** A configuration under construction: importers fill it, and `finishDraft` checks and formats it. */
 export class Draft {
-  readonly findings: Finding[] = []
+  readonly findings: ImportFinding[] = []
   readonly listen: string[] = []
-  readonly geo: Section = new Map()
-  readonly sites: Section = new Map()
-  readonly checks: Section = new Map()
-  readonly services: Section = new Map()
-  readonly zones: Section = new Map()
-  readonly server: Section = new Map()
+  readonly geo: YamlSection = new Map()
+  readonly sites: YamlSection = new Map()
+  readonly checks: YamlSection = new Map()
+  readonly services: YamlSection = new Map()
+  readonly zones: YamlSection = new Map()
+  readonly server: YamlSection = new Map()
   /** Master files by path. */
   readonly zoneFiles: Map<string, ZoneFile> = new Map()
   /** Programs that checks run, by name. */
@@ -90,7 +90,7 @@ export class Draft {
     this.change(position, `${name}: ${who} got no answer; windrose always gives one`, 'see which sites they get now')
   }
 
-  #list(finding: Finding): undefined {
+  #list(finding: ImportFinding): undefined {
     const key = valueKey(finding)
     if (!this.#listed.has(key)) this.findings.push(finding)
     this.#listed.add(key)
@@ -103,7 +103,7 @@ export class Draft {
   site(wanted: string, at?: readonly [latitude: number, longitude: number], country?: string): string {
     const place = section({ at, country })
     const isElsewhere = (name: string): boolean => {
-      const known = this.sites.get(name) as Section | undefined
+      const known = this.sites.get(name) as YamlSection | undefined
       return known !== undefined && known.size > 0 && place.size > 0 && valueKey(known) !== valueKey(place)
     }
     const name = freeName(wanted, isElsewhere)
@@ -112,7 +112,7 @@ export class Draft {
   }
 
   /** Returns the name of a check with these settings. Endpoints share checks, except push checks. */
-  check(wanted: string, settings: Section, origin: Origin = {}): string {
+  check(wanted: string, settings: YamlSection, origin: SourceOrigin = {}): string {
     return this.#add(this.checks, wanted, settings, origin, settings.get('type') === 'push' ? wanted : '')
   }
 
@@ -124,11 +124,11 @@ export class Draft {
   }
 
   /** Adds a service and returns its name. Equal services are merged, unless they have different names in the source. */
-  service(wanted: string, service: Section, origin: Origin, own = ''): string {
+  service(wanted: string, service: YamlSection, origin: SourceOrigin, own = ''): string {
     return this.#add(this.services, wanted, service, origin, own)
   }
 
-  #add(entries: Section, wanted: string, value: Section, origin: Origin, own = ''): string {
+  #add(entries: YamlSection, wanted: string, value: YamlSection, origin: SourceOrigin, own = ''): string {
     const key = `${own}\n${valueKey(value)}`
     const known = this.#names.get(key)
     if (known !== undefined) return known
@@ -136,18 +136,20 @@ export class Draft {
     this.#names.set(key, name)
     const { position, above = [], beside } = origin
     const comments = beside === undefined ? above : [...above, beside]
-    entries.set(name, new Noted(value, { position, above: comments.length === 0 ? undefined : comments }))
+    entries.set(name, new ValueWithOrigin(value, { position, above: comments.length === 0 ? undefined : comments }))
     return name
   }
 
   /** Adds a zone with its master file, and the services of its steered names. */
-  zone(apex: string, { steer, ...file }: Omit<ZoneFile, 'apex' | 'position'> & { readonly steer: Section }): void {
+  zone(apex: string, { steer, ...file }: Omit<ZoneFile, 'apex' | 'position'> & { readonly steer: YamlSection }): void {
     const key = apex === '.' ? apex : apex.slice(0, -1)
-    const escaped = key.toLowerCase().replace(/[^a-z0-9._-]/g, (one) => `%${one.charCodeAt(0).toString(16)}`)
+    const escaped = key
+      .toLowerCase()
+      .replace(/[^a-z0-9._-]/g, (character) => `%${character.charCodeAt(0).toString(16)}`)
     const records = `zones/${key === '.' ? 'root' : escaped}.zone`
     this.zones.set(key, section({ records, steer: steer.size === 0 ? undefined : steer }))
     const [first] = steer.values()
-    const position = file.pieces[0]?.position ?? (first instanceof Noted ? first.origin.position : undefined)
+    const position = file.pieces[0]?.position ?? (first instanceof ValueWithOrigin ? first.origin.position : undefined)
     this.zoneFiles.set(records, { apex, position: position ?? { file: records, line: 1, column: 1 }, ...file })
   }
 }

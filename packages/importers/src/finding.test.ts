@@ -11,8 +11,8 @@ test.each([
   ['a: clients in country:DE got no answer', 'a: clients in 10.0.0.0/8 got no answer'],
   ['check x probed y: 192.0.2.1', 'check z probed y: 192.0.2.2, 2001:db8::1'],
   ['a: there is no pool "eu"', 'b: there is no pool "us"'],
-])('"%s" and "%s" have one cause', (one, other) => {
-  expect(countsOf(one, other)).toEqual([2])
+])('"%s" and "%s" have one cause', (first, other) => {
+  expect(countsOf(first, other)).toEqual([2])
 })
 
 test('findings about different settings are not joined', () => {

@@ -7,7 +7,7 @@ import type { Position } from '@windrose/text'
  * - `changed`: something similar replaces it
  * - `to do`: it is included, but needs something that the source does not contain
  */
-export interface Finding {
+export interface ImportFinding {
   readonly kind: 'left out' | 'changed' | 'to do'
   readonly position: Position
   /** What is affected, and why; without a final full stop. */
@@ -17,7 +17,7 @@ export interface Finding {
 }
 
 /** Whether windrose answers differently than the source, or may do so. */
-export function isLoss({ kind }: Finding): boolean {
+export function isLoss({ kind }: ImportFinding): boolean {
   return kind !== 'to do'
 }
 
@@ -25,15 +25,15 @@ export function isLoss({ kind }: Finding): boolean {
  * Groups the findings that have the same cause, in the order of the first one. A message names its subject first and its cause
  * last, with colons between them; names, addresses, numbers and quoted values do not count.
  */
-export function groupFindings(findings: readonly Finding[]): Finding[][] {
-  const keyOf = ({ kind, message, hint = '' }: Finding): string =>
+export function groupFindings(findings: readonly ImportFinding[]): ImportFinding[][] {
+  const causeKey = ({ kind, message, hint = '' }: ImportFinding): string =>
     `${kind}\n${message.split(': ').at(-1)}\n${hint}`.replace(PARTICULARS, '_').replace(/_(, _)+/g, '_')
-  return [...Map.groupBy(findings, keyOf).values()]
+  return [...Map.groupBy(findings, causeKey).values()]
 }
 
 const PARTICULARS = /"[^"\n]*"|(?<![^\s])(?:[^\s,]*[\d/][^\s,]*|[^\s,]+\.(?=[\s,]|$)|[a-z]+:[A-Z]{2}\b)/g
 
 /** What a finding is about, such as `www.example.com A`. */
-export function subjectOf({ message }: Finding): string {
+export function findingSubject({ message }: ImportFinding): string {
   return message.split(': ')[0]!
 }

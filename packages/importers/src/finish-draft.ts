@@ -1,15 +1,23 @@
 import { mkdirSync, mkdtempDisposableSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
-import { factsOf, readConfiguration } from '@windrose/config'
+import { problemFacts, readConfiguration } from '@windrose/config'
 import { formatName, nameKey } from '@windrose/dns'
 import type { Problem } from '@windrose/text'
 import { formatFirst } from '@windrose/text'
-import { type Draft, Noted, type Section, section, valueKey, type YamlValue, type ZoneFile } from './draft.ts'
-import type { Finding } from './finding.ts'
-import { quote } from './master-file.ts'
+import {
+  type Draft,
+  section,
+  ValueWithOrigin,
+  valueKey,
+  type YamlSection,
+  type YamlValue,
+  type ZoneFile,
+} from './draft.ts'
+import type { ImportFinding } from './finding.ts'
+import { formatConfiguration, pathAt } from './format-configuration.ts'
+import { quoteRecord } from './master-file.ts'
 import type { Piece } from './piece.ts'
-import { formatConfiguration, pathAt } from './print-configuration.ts'
 import { findProviderService } from './providers/provider-services.ts'
 
 /** A file of the new configuration. Its path is relative to windrose.yaml. */
@@ -22,7 +30,7 @@ export interface ImportedFile {
 export interface ImportResult {
   readonly files: readonly ImportedFile[]
   /** The findings, in the order of the source files, and by line within a file. */
-  readonly findings: readonly Finding[]
+  readonly findings: readonly ImportFinding[]
   /** The number of entries in each section of windrose.yaml. */
   readonly counts: Readonly<Record<'zones' | 'services' | 'checks' | 'sites', number>>
 }
@@ -36,8 +44,8 @@ export async function finishDraft(draft: Draft, from: string): Promise<ImportRes
   using temporary = mkdtempDisposableSync(join(tmpdir(), 'windrose-import-'))
   const folder = temporary.path
   for (let round = 0; round < ROUNDS_MAX; round++) {
-    const printed = printFiles(draft, from)
-    const files = [...printed].map(([path, { text }]) => ({ path, text }))
+    const composed = composeFiles(draft, from)
+    const files = [...composed].map(([path, { text }]) => ({ path, text }))
     for (const { path, text } of files) {
       mkdirSync(dirname(join(folder, path)), { recursive: true })
       writeFileSync(join(folder, path), text)
@@ -46,7 +54,7 @@ export async function finishDraft(draft: Draft, from: string): Promise<ImportRes
     const errors = problems.filter(({ severity }) => severity === 'error')
     const pathOf = ({ position }: Problem): string => position.file.slice(folder.length + 1)
     const pieceOf = (problem: Problem): Piece | undefined =>
-      printed.get(pathOf(problem))?.lines[problem.position.line - 1]
+      composed.get(pathOf(problem))?.lines[problem.position.line - 1]
     if (errors.length === 0) {
       for (const warning of problems) reportWarning(draft, pieceOf(warning), warning)
       return resultOf(draft, files)
@@ -106,24 +114,24 @@ function resultOf(draft: Draft, files: readonly ImportedFile[]): ImportResult {
   return { files, findings: sortFindings(draft.findings), counts }
 }
 
-interface PrintedFile {
+interface ComposedFile {
   readonly text: string
   /** For a master file: the source of each line. */
   readonly lines: readonly (Piece | undefined)[]
 }
 
-function printFiles(draft: Draft, from: string): Map<string, PrintedFile> {
+function composeFiles(draft: Draft, from: string): Map<string, ComposedFile> {
   removeUnused(draft)
   const text = formatConfiguration(sectionsOf(draft), `Made by "windrose import" from ${from}.`)
-  const files = new Map<string, PrintedFile>([['windrose.yaml', { text, lines: [] }]])
-  for (const [path, zone] of draft.zoneFiles) files.set(path, printZone(draft, zone))
+  const files = new Map<string, ComposedFile>([['windrose.yaml', { text, lines: [] }]])
+  for (const [path, zone] of draft.zoneFiles) files.set(path, composeZone(draft, zone))
   for (const [name, script] of draft.scripts) files.set(`local/${name}`, { text: script, lines: [] })
   return files
 }
 
-function sectionsOf({ listen, geo, sites, checks, services, zones, server, scripts }: Draft): Section {
+function sectionsOf({ listen, geo, sites, checks, services, zones, server, scripts }: Draft): YamlSection {
   const health = scripts.size === 0 ? new Map() : section({ local_dir: 'local' })
-  const sections: Section = new Map(Object.entries({ listen, geo, sites, checks, services, zones, health, server }))
+  const sections: YamlSection = new Map(Object.entries({ listen, geo, sites, checks, services, zones, health, server }))
   for (const [name, value] of sections) if (isEmpty(value)) sections.delete(name)
   return sections
 }
@@ -144,7 +152,7 @@ function removeUnused({ sites, checks, services, zones, zoneFiles }: Draft): voi
  * Composes a master file. Adds the SOA and NS records that some sources leave to a provider. If a record has lost the line above it, from
  * which it had its owner, the owner is written out.
  */
-function printZone(draft: Draft, { apex, position, header, pieces }: ZoneFile): PrintedFile {
+function composeZone(draft: Draft, { apex, position, header, pieces }: ZoneFile): ComposedFile {
   const find = (type: string): Piece | undefined =>
     pieces.find(({ record }) => record?.type === type && formatName(record.owner).toLowerCase() === apex.toLowerCase())
   const first = pieces.find((piece) => /^[^\s;]/m.test(piece.text))?.text ?? ''
@@ -186,30 +194,30 @@ const NOBODY = 'ns.invalid.'
 
 /** Reports a warning of `check` as a finding. A record with a warning may not be served, or not as it was meant. */
 function reportWarning(draft: Draft, piece: Piece | undefined, { message, hint }: Problem): void {
-  if (piece !== undefined) draft.toDo(piece.position, `${quote(piece.text)}: ${message}`, hint)
+  if (piece !== undefined) draft.toDo(piece.position, `${quoteRecord(piece.text)}: ${message}`, hint)
 }
 
 function removePiece(draft: Draft, path: string, piece: Piece, { message, hint }: Problem): void {
   const file = draft.zoneFiles.get(path)!
   draft.zoneFiles.set(path, { ...file, pieces: file.pieces.filter((other) => other !== piece) })
-  draft.leaveOut(piece.position, `${quote(piece.text)}: ${message}`, hint)
+  draft.leaveOut(piece.position, `${quoteRecord(piece.text)}: ${message}`, hint)
 }
 
 /** Removes an entry from windrose.yaml, and parents that become empty. */
 function removeEntry(draft: Draft, problem: Problem, text: string): void {
   const { position, message, hint } = problem
-  const { entry } = factsOf(problem)
+  const { entry } = problemFacts(problem)
   const path = pathAt(text, position, entry?.path)
-  const containers: (Section | YamlValue[])[] = [sectionsOf(draft)]
+  const containers: (YamlSection | YamlValue[])[] = [sectionsOf(draft)]
   let from = position
   let isExact = false
   for (const key of path) {
     const container = containers.at(-1)!
     const value = container instanceof Map ? container.get(String(key)) : container[Number(key)]
-    const own = value instanceof Noted ? value.origin.position : undefined
+    const own = value instanceof ValueWithOrigin ? value.origin.position : undefined
     isExact = own !== undefined
     from = own ?? from
-    containers.push((value instanceof Noted ? value.value : value) as Section | YamlValue[])
+    containers.push((value instanceof ValueWithOrigin ? value.value : value) as YamlSection | YamlValue[])
   }
   if (path.length < 2) throw new Error(`${message} (${position.line}:${position.column})`)
   for (let depth = path.length - 1; depth > 0; depth--) {
@@ -223,9 +231,9 @@ function removeEntry(draft: Draft, problem: Problem, text: string): void {
 }
 
 /** Sorts by file in the order of the first finding, then by line and column. */
-function sortFindings(findings: readonly Finding[]): Finding[] {
+function sortFindings(findings: readonly ImportFinding[]): ImportFinding[] {
   const files = [...new Set(findings.map(({ position }) => position.file))]
-  const rank = ({ file, line, column }: Finding['position']): number[] => [files.indexOf(file), line, column]
+  const rank = ({ file, line, column }: ImportFinding['position']): number[] => [files.indexOf(file), line, column]
   return findings.toSorted((a, b) => {
     const other = rank(b.position)
     return (

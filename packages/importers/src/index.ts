@@ -4,7 +4,7 @@
  * Read `import.ts` first. Each program has a folder, whose reader fills a `Draft` (`draft.ts`).
  */
 
-export { type Finding, groupFindings, isLoss, subjectOf } from './finding.ts'
+export { findingSubject, groupFindings, type ImportFinding, isLoss } from './finding.ts'
 export type { ImportResult } from './finish-draft.ts'
 export { importFrom } from './import.ts'
 export { readInput } from './input-files.ts'

@@ -1,5 +1,5 @@
 import { readdirSync, realpathSync, statSync } from 'node:fs'
-import { decodeText, readRegularFile, reasonOf } from '@windrose/system'
+import { decodeText, describeFileError, readRegularFile } from '@windrose/system'
 import type { Position } from '@windrose/text'
 import { formatUnreadable, type Unreadable } from '@windrose/text'
 import type { Draft } from './draft.ts'
@@ -44,7 +44,7 @@ export function listFolder(
       .filter((name) => !name.startsWith('.') || name === '.yaml')
       .sort()
   } catch (error) {
-    draft.leaveOut(from, `cannot read ${path}: ${reasonOf(error)}`)
+    draft.leaveOut(from, `cannot read ${path}: ${describeFileError(error)}`)
     return []
   }
 }

@@ -1,5 +1,5 @@
 import { formatFirst } from '@windrose/text'
-import type { Draft, Noted, Section } from './draft.ts'
+import type { Draft, ValueWithOrigin, YamlSection } from './draft.ts'
 import { freeName } from './names.ts'
 import { canSplit, listPools, renamePools, splitPool, type WrittenPool } from './written-pools.ts'
 
@@ -9,7 +9,7 @@ import { canSplit, listPools, renamePools, splitPool, type WrittenPool } from '.
  */
 export function joinSites(draft: Draft): void {
   splitMixedPools(draft)
-  const renames = new Map<Section, Map<string, string>>()
+  const renames = new Map<YamlSection, Map<string, string>>()
   for (const [pool, site] of nameSites(draft, groupPools(listPools(draft)).groups)) {
     if (site === pool.site) continue
     renames.getOrInsertComputed(pool.service, () => new Map()).set(pool.site, site)
@@ -29,7 +29,7 @@ function reportMixedPools(draft: Draft): void {
     pools.filter((pool) => pool.isDrawn && !pool.isNested).map((pool) => [pool.service, pool]),
   )
   for (const [name, service] of draft.services) {
-    const { value, origin } = service as Noted
+    const { value, origin } = service as ValueWithOrigin
     const pool = drawn.get(value)
     if (pool === undefined || origin.position === undefined) continue
     const others = new Set(pool.targets.flatMap((target) => sites.get(target) ?? []))
@@ -49,7 +49,7 @@ function reportMixedPools(draft: Draft): void {
 /** Pools that belong to one site. */
 interface Group {
   readonly pools: WrittenPool[]
-  readonly services: Set<Section>
+  readonly services: Set<YamlSection>
   /** The site of the pools that cannot move, if there are any. */
   fixedSite: string | undefined
 }

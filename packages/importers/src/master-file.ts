@@ -8,7 +8,7 @@ import { IncludedFiles } from './input-files.ts'
 import type { MasterRecord, Piece } from './piece.ts'
 
 /** The differences between programs that read master files. */
-export interface Dialect {
+export interface MasterFileDialect {
   /** Whether a $TTL in an included file applies only to that file. */
   readonly restoresTtl: boolean
   /** Whether each file begins with the origin as owner. Otherwise an included file continues the last owner. */
@@ -24,10 +24,10 @@ export interface Dialect {
   readonly respell: (word: Word, context: { type: string; position: number; apex: Name; fileOrigin: Name }) => string
 }
 
-interface Reading {
+interface MasterFileContext {
   readonly draft: Draft
   readonly apex: Name
-  readonly dialect: Dialect
+  readonly dialect: MasterFileDialect
   readonly pieces: Piece[]
   readonly files: IncludedFiles
   /** The TTL of the last $TTL directive. */
@@ -39,9 +39,17 @@ interface Reading {
  * Splits a master file into pieces, and replaces $INCLUDE by the pieces of the included file. Comments and lines stay as they
  * are. Errors are reported.
  */
-export function readPieces(draft: Draft, path: string, apex: Name, dialect: Dialect): Piece[] {
+export function readPieces(draft: Draft, path: string, apex: Name, dialect: MasterFileDialect): Piece[] {
   const files = new IncludedFiles()
-  const reading: Reading = { draft, apex, dialect, pieces: [], files, ttl: undefined, lastTtl: dialect.firstTtl }
+  const reading: MasterFileContext = {
+    draft,
+    apex,
+    dialect,
+    pieces: [],
+    files,
+    ttl: undefined,
+    lastTtl: dialect.firstTtl,
+  }
   readFile(reading, { path, origin: apex, from: { file: path, line: 1, column: 1 } })
   return reading.pieces
 }
@@ -54,7 +62,7 @@ interface FileToRead {
   readonly last?: Name | undefined
 }
 
-function readFile(reading: Reading, { path, origin: fileOrigin, from, last }: FileToRead): void {
+function readFile(reading: MasterFileContext, { path, origin: fileOrigin, from, last }: FileToRead): void {
   const { draft, apex, dialect, pieces, files } = reading
   const input = files.open(path, { decode: decodeKeepingOctets, findUnreadable: findUnreadableInMaster })
   if ('problem' in input) {
@@ -83,7 +91,7 @@ function readFile(reading: Reading, { path, origin: fileOrigin, from, last }: Fi
     const above = isRecord ? COMMENTS_ABOVE.exec(between)![0] : ''
     if (between !== above) keep(between.slice(0, between.length - above.length), line)
     copied = reader.end
-    if (entry.fault !== undefined) draft.leaveOut(position, `${quote(own)}: ${entry.fault.message}`)
+    if (entry.fault !== undefined) draft.leaveOut(position, `${quoteRecord(own)}: ${entry.fault.message}`)
     else if (isRecord) {
       if (!entry.isIndented) owner = nameOf(first!)
       if (owner === undefined) continue
@@ -93,7 +101,7 @@ function readFile(reading: Reading, { path, origin: fileOrigin, from, last }: Fi
       // If the text gets quotes here, the check of the result cannot see that.
       if (/^(TXT|SPF)$/.test(piece.record!.type) && words.at(-1)!.touchesComment && piece.text !== own) {
         const what = 'the text ends at the semicolon, which begins a comment'
-        draft.toDo(position, `${quote(own)}: ${what}`, 'put the whole text between two " characters')
+        draft.toDo(position, `${quoteRecord(own)}: ${what}`, 'put the whole text between two " characters')
       }
     } else if (/^\$ORIGIN$/i.test(first!.text)) {
       origin = (argument && nameOf(argument)) ?? origin
@@ -120,7 +128,7 @@ function readFile(reading: Reading, { path, origin: fileOrigin, from, last }: Fi
 const COMMENTS_ABOVE = /(?:(?<![^\n])[ \t]*;[^\n]*\n)*$/
 
 /** The comment lines directly above these records, as texts. */
-export function commentsAbove(pieces: readonly Piece[]): readonly string[] {
+export function commentsOfPieces(pieces: readonly Piece[]): readonly string[] {
   return pieces.flatMap(({ above = '' }) => above.split('\n').slice(0, -1)).map((line) => line.replace(/^[\s;]+/, ''))
 }
 
@@ -131,7 +139,7 @@ interface WrittenRecord extends Pick<MasterRecord, 'owner' | 'isIndented' | 'ori
 }
 
 /** Reads TTL and class in any order, the type, and the rdata. If a word has to be converted, the record is written on one line. */
-function readRecord(reading: Reading, written: WrittenRecord): Omit<Piece, 'position'> {
+function readRecord(reading: MasterFileContext, written: WrittenRecord): Omit<Piece, 'position'> {
   const { apex, dialect } = reading
   const { words, isIndented, own, fileOrigin, ...names } = written
   const headAt = isIndented ? 0 : 1
@@ -179,7 +187,7 @@ function withOctets(word: Word): Word {
 }
 
 /** Shortens a record for findings. */
-export function quote(text: string): string {
+export function quoteRecord(text: string): string {
   const line = text.replace(/\s+/g, ' ').trim()
   return line.length > 60 ? `${line.slice(0, 60)}...` : line
 }

@@ -35,7 +35,7 @@ export function serviceName(owner: Name, apex: Name): string {
 }
 
 /** Returns an address in standard form, or a domain name with its final dot; undefined for any other text. */
-export function readTarget(text: string): { readonly target: string; readonly as?: 'cname' } | undefined {
+export function readEndpointTarget(text: string): { readonly target: string; readonly as?: 'cname' } | undefined {
   const address = readAddress(text)
   if (address !== undefined) return { target: formatAddress(address) }
   const name = text === '.' || !text.endsWith('.') ? { problem: '' } : readName(asciiName(text))

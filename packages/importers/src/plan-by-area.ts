@@ -2,7 +2,7 @@ import type { Position } from '@windrose/text'
 import { areasAround } from './areas.ts'
 import { type Draft, valueKey } from './draft.ts'
 import { freeName } from './names.ts'
-import type { Area, Plan, PlanPart } from './plan.ts'
+import type { AnswerPlan, Area, PlanPart } from './plan.ts'
 
 /** A record of the source, as findings name it. */
 export interface FindingSubject {
@@ -18,14 +18,14 @@ export interface FindingSubject {
  */
 export function planByArea(
   { draft, position, name }: FindingSubject,
-  answers: ReadonlyMap<string, Plan | undefined>,
-): Plan | undefined {
+  answers: ReadonlyMap<string, AnswerPlan | undefined>,
+): AnswerPlan | undefined {
   const areas = new Map<string, Area>()
   const sites = new Map<string, PlanPart>()
   const names = new Map<string, string>()
   for (const [area, plan] of answers) {
     if (plan === undefined) {
-      const outer = areasAround(area).find((one) => answers.has(one)) ?? 'default'
+      const outer = areasAround(area).find((around) => answers.has(around)) ?? 'default'
       if (area === 'default' || answers.get(outer) !== undefined) draft.noAnswer(position, name, area)
       continue
     }

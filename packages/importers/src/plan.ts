@@ -1,7 +1,7 @@
-import type { Origin, YamlValue } from './draft.ts'
+import type { SourceOrigin, YamlValue } from './draft.ts'
 
 /** How a name is answered, in terms that are common to all sources. */
-export type Plan = Draw | SiteSelection
+export type AnswerPlan = EndpointDraw | SiteSelection
 
 interface NamedPlan {
   /** Its name in the source, if it has one: `multifo!web`. */
@@ -9,7 +9,7 @@ interface NamedPlan {
 }
 
 /** The endpoints of one site, and how answers are selected from the healthy ones. */
-export interface Draw extends NamedPlan {
+export interface EndpointDraw extends NamedPlan {
   readonly draw: 'all' | 'weighted' | 'consistent'
   readonly endpoints: readonly PlannedEndpoint[]
   /** The number of endpoints in an answer, if it is neither one nor all. */
@@ -43,7 +43,7 @@ export interface SiteSelection extends NamedPlan {
 
 /** One site of a selection, with its own plan. */
 export interface PlanPart {
-  readonly plan: Plan
+  readonly plan: AnswerPlan
   /** Its weight, in a choice by weight. With 0 it serves only if nothing else is up. */
   readonly weight?: number
   /** Its bias in a choice by distance, from -99 to 99. */
@@ -59,5 +59,5 @@ export interface Area {
   readonly sites: readonly string[]
   /** Sorts the sites by distance instead. */
   readonly byDistance?: boolean
-  readonly origin?: Origin
+  readonly origin?: SourceOrigin
 }

@@ -1,5 +1,5 @@
 import type { Position } from '@windrose/text'
-import { type Draft, type Origin, section, type YamlValue } from './draft.ts'
+import { type Draft, type SourceOrigin, section, type YamlValue } from './draft.ts'
 import { entryName } from './names.ts'
 
 /** A check in terms that are common to all sources. Times are in seconds; missing values are the most usual ones. */
@@ -33,7 +33,7 @@ const PORTS: Readonly<Record<string, number>> = { http: 80, https: 443 }
  * Returns the name of a check for the probe. It states its whole timing and how it counts, so that neither the defaults of windrose
  * nor a `check_defaults` change when it fails over.
  */
-export function addProbe(draft: Draft, probe: Probe, origin: Origin, name?: string): string {
+export function addProbe(draft: Draft, probe: Probe, origin: SourceOrigin, name?: string): string {
   const { type, port, path = '/', host, headers, tls, redirects, command, status, body, bodyLimit, source } = probe
   const { rise = RISE, fall = FALL, tolerant = 1 } = probe
   const interval = Math.min(Math.max(probe.interval ?? 10, 1), 3600)

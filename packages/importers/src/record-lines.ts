@@ -1,12 +1,12 @@
 import { asciiName } from '@windrose/config'
 import { type Name, TTL_MAX } from '@windrose/dns'
 import type { Position } from '@windrose/text'
-import type { Origin } from './draft.ts'
+import type { SourceOrigin } from './draft.ts'
 import { steeredName } from './names.ts'
 import type { Piece } from './piece.ts'
 
 /** A record from a source that is not a master file, with its comments there. */
-export interface RecordLine extends Origin {
+export interface RecordLine extends SourceOrigin {
   readonly owner: Name
   /** The TTL in seconds. */
   readonly ttl: number
@@ -34,9 +34,9 @@ export function recordPieces(lines: readonly RecordLine[], apex: Name): { header
  * Distributes the comments of a record over its lines in the master file: each line gets its own ones, and the first also those of
  * the whole record. Comments are not repeated.
  */
-export function createComments({ above = [], beside }: Origin): (own: Origin) => Origin {
-  const printed = new Set<string | undefined>([undefined])
-  const isNew = (comment: string | undefined): comment is string => !printed.has(comment) && !!printed.add(comment)
+export function createComments({ above = [], beside }: SourceOrigin): (own: SourceOrigin) => SourceOrigin {
+  const used = new Set<string | undefined>([undefined])
+  const isNew = (comment: string | undefined): comment is string => !used.has(comment) && !!used.add(comment)
   return (own) => {
     const last = [own.beside, beside].find(isNew)
     return { above: [...above, beside, ...(own.above ?? [])].filter(isNew), beside: last }

@@ -1,12 +1,12 @@
 import { areasAround } from './areas.ts'
 import { valueKey } from './draft.ts'
-import type { Area, Areas, Draw, Plan, PlannedEndpoint, PlanPart, SiteSelection } from './plan.ts'
+import type { AnswerPlan, Area, Areas, EndpointDraw, PlannedEndpoint, PlanPart, SiteSelection } from './plan.ts'
 
 /**
  * Simplifies a plan: removes empty sites and duplicates, and choices where all clients get the same. Undefined if nothing is
  * left.
  */
-export function simplifyPlan(plan: Plan): Plan | undefined {
+export function simplifyPlan(plan: AnswerPlan): AnswerPlan | undefined {
   if ('draw' in plan) return plan.endpoints.length === 0 ? undefined : { ...plan, endpoints: eachOnce(plan) }
   const { by } = plan
   const sites = new Map<string, PlanPart>()
@@ -56,29 +56,33 @@ function withoutRepeats(areas: Areas): Areas {
   return new Map(areas.entries().filter(isNeeded))
 }
 
-function onlySite(sites: ReadonlyMap<string, PlanPart>, by: SiteSelection['by']): Plan | undefined {
+function onlySite(sites: ReadonlyMap<string, PlanPart>, by: SiteSelection['by']): AnswerPlan | undefined {
   const [[site, part] = []] = sites
   if (site === undefined || part === undefined) return undefined
   return 'draw' in part.plan && by !== 'weight' ? { site, ...part.plan } : part.plan
 }
 
-function withoutComments({ own: _, ...plan }: Plan): Plan {
+function withoutComments({ own: _, ...plan }: AnswerPlan): AnswerPlan {
   if (!('draw' in plan)) return plan
   return { ...plan, endpoints: plan.endpoints.map(({ comment: _, ...endpoint }) => endpoint) }
 }
 
 /** Merges single endpoints with weights into one pool. Endpoints with weight 0 become standby. */
-function byWeight(plan: SiteSelection): Plan {
+function byWeight(plan: SiteSelection): AnswerPlan {
   const isEven = plan.sites.values().every(({ weight }) => weight === 0)
   const parts = [...plan.sites].map(([name, part]) => ({ name, ...part, weight: isEven ? 1 : (part.weight ?? 1) }))
   const draws = parts.flatMap(({ plan: inner, ...part }) => ('draw' in inner ? [{ ...part, ...inner }] : []))
   if (draws.length === parts.length && draws.every(({ endpoints }) => isSingle(endpoints))) {
     const endpoints = draws.flatMap(({ name, weight, endpoints: [...own] }) =>
       own.map(
-        (one): PlannedEndpoint => ({ comment: name, ...one, ...(weight === 0 ? { standby: true } : { weight }) }),
+        (endpoint): PlannedEndpoint => ({
+          comment: name,
+          ...endpoint,
+          ...(weight === 0 ? { standby: true } : { weight }),
+        }),
       ),
     )
-    const draw: Draw = { draw: 'weighted', endpoints, panic: Math.max(...draws.map(({ panic }) => panic)) }
+    const draw: EndpointDraw = { draw: 'weighted', endpoints, panic: Math.max(...draws.map(({ panic }) => panic)) }
     return { ...draw, endpoints: eachOnce(draw) }
   }
   const choose = (of: typeof parts): SiteSelection => ({
@@ -93,7 +97,7 @@ function byWeight(plan: SiteSelection): Plan {
 }
 
 /** Merges duplicate addresses, and adds their weights. One that serves has precedence over a standby. */
-function eachOnce({ draw, endpoints }: Draw): PlannedEndpoint[] {
+function eachOnce({ draw, endpoints }: EndpointDraw): PlannedEndpoint[] {
   const byTarget = new Map<string, PlannedEndpoint>()
   for (const endpoint of endpoints) {
     const known = byTarget.get(endpoint.target)
@@ -106,13 +110,13 @@ function eachOnce({ draw, endpoints }: Draw): PlannedEndpoint[] {
 }
 
 /** The type of an endpoint: ipv4, ipv6, cname or alias. */
-export function familyOf({ target, as }: PlannedEndpoint): string {
+export function plannedEndpointType({ target, as }: PlannedEndpoint): string {
   return as ?? (target.includes(':') ? 'ipv6' : 'ipv4')
 }
 
 /** Returns the key of the endpoints that compete for an answer: the family, or the same for all if a name is among them. */
 export function rivalKey(endpoints: readonly PlannedEndpoint[]): (endpoint: PlannedEndpoint) => string {
-  return endpoints.some(({ as }) => as !== undefined) ? () => 'any' : familyOf
+  return endpoints.some(({ as }) => as !== undefined) ? () => 'any' : plannedEndpointType
 }
 
 /** Whether an answer can contain only one of the endpoints. */
@@ -121,6 +125,6 @@ export function isSingle(endpoints: readonly PlannedEndpoint[]): boolean {
 }
 
 /** A key that is equal for draws that can be merged. */
-export function styleKey({ draw, answers, panic }: Draw): string {
+export function styleKey({ draw, answers, panic }: EndpointDraw): string {
   return valueKey([draw, answers, panic])
 }

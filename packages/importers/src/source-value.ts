@@ -3,15 +3,15 @@ import {
   type DocumentPath,
   declareYaml12,
   entriesInOrder,
-  factsOf,
   positionOf,
+  problemFacts,
   readDocument,
   type SourceDocument,
   tagAt,
 } from '@windrose/config'
 import type { Position } from '@windrose/text'
 import { visit } from 'yaml'
-import type { Draft, Origin } from './draft.ts'
+import type { Draft, SourceOrigin } from './draft.ts'
 import { includeLimitProblem, readInput } from './input-files.ts'
 import { mergeEntries, numberMergeKeys } from './merge-keys.ts'
 
@@ -57,11 +57,11 @@ export class SourceValue {
   }
 
   /** The position with the YAML comments: those on the lines above the key, and the one at the end of its line. */
-  get origin(): Origin {
+  get origin(): SourceOrigin {
     const { document, lines } = this.#source
     const position = withinLine(positionOf(document, this.#path, 'key'), lines)
     const beside = /^(?:[^"'#]|"[^"]*"|'[^']*'|\S#)*\s#+\s*(\S.*)/.exec(lines[position.line - 1] ?? '')?.[1]
-    return { position, above: commentsAbove(lines, position.line), beside }
+    return { position, above: commentsAboveLine(lines, position.line), beside }
   }
 
   at(...keys: readonly string[]): SourceValue | undefined {
@@ -153,7 +153,7 @@ export function readSource(
   inclusion: Inclusion = { chain: [], total: { count: 0 } },
 ): SourceValue | undefined {
   const input = readInput(path)
-  if ('problem' in input) return draft.leaveOut(startOf(path), `cannot read ${path}: ${input.problem}`)
+  if ('problem' in input) return draft.leaveOut(startOfFile(path), `cannot read ${path}: ${input.problem}`)
   const text = declareYaml12(input.text)
   const lines = text.split('\n')
   const { document, problems, hasMerges } = readInDialect(path, text, dialect)
@@ -162,7 +162,7 @@ export function readSource(
   const merges = hasMerges ? new Map() : undefined
   const root = document && new SourceValue({ draft, document, lines, include, merges }, [], document.value)
   for (const problem of problems) {
-    const { unknownTag } = factsOf(problem)
+    const { unknownTag } = problemFacts(problem)
     // The importer of CloudFormation templates reads their tags.
     const isRead = (include !== undefined && unknownTag?.includes('!include')) || root?.at('Resources') !== undefined
     if (unknownTag !== undefined && isRead) continue
@@ -185,7 +185,7 @@ function readInDialect(
 }
 
 /** The position of the first character of a file. */
-export function startOf(file: string): Position {
+export function startOfFile(file: string): Position {
   return { file, line: 1, column: 1 }
 }
 
@@ -227,7 +227,7 @@ function withinLine(position: Position, lines: readonly string[]): Position {
 }
 
 /** The comments that begin with # directly above a line. */
-export function commentsAbove(lines: readonly string[], line: number): readonly string[] | undefined {
+export function commentsAboveLine(lines: readonly string[], line: number): readonly string[] | undefined {
   let first = line - 1
   while (first > 0 && /^\s*#/.test(lines[first - 1]!)) first--
   if (first === line - 1) return undefined

@@ -1,8 +1,8 @@
-import { type Draft, Noted, type Section, valueKey, type YamlValue } from './draft.ts'
+import { type Draft, ValueWithOrigin, valueKey, type YamlSection, type YamlValue } from './draft.ts'
 
 /** A pool of a service, as `addService` has written it into a draft. */
 export interface WrittenPool {
-  readonly service: Section
+  readonly service: YamlSection
   readonly site: string
   /** Its addresses and host names. A pool that is a service has them only if that service has one pool. */
   readonly targets: readonly string[]
@@ -18,10 +18,10 @@ export interface WrittenPool {
 export function listPools(draft: Draft): WrittenPool[] {
   const services = draft.services
     .values()
-    .map((service) => unwrap(service) as Section)
+    .map((service) => unwrap(service) as YamlSection)
     .toArray()
-  const findInner = (pool: YamlValue): Section | undefined =>
-    pool instanceof Map ? (unwrap(draft.services.get(pool.get('service') as string)!) as Section) : undefined
+  const findInner = (pool: YamlValue): YamlSection | undefined =>
+    pool instanceof Map ? (unwrap(draft.services.get(pool.get('service') as string)!) as YamlSection) : undefined
   const listTargets = (pool: YamlValue): string[] => {
     const inner = findInner(pool)
     if (inner === undefined) return (pool as readonly YamlValue[]).map(readTarget)
@@ -66,16 +66,16 @@ export function splitPool(
     targets[0]!.endsWith('.') || new Set(targets.map((target) => target.includes(':'))).size > 1
   if (mayHaveBothFamilies) service.set('missing_family', 'next_site')
   if (parts.size < endpoints.length) service.set('panic', 0)
-  const pools: Section = new Map()
+  const pools: YamlSection = new Map()
   for (const [known, part] of parts) pools.set(draft.site(known === undefined ? site : `part-${pools.size + 1}`), part)
   service.set('pools', pools)
 }
 
 /** Moves pools to other sites, also in the policy. `names` has the new site by the old one. */
-export function renamePools(service: Section, names: ReadonlyMap<string, string>): void {
+export function renamePools(service: YamlSection, names: ReadonlyMap<string, string>): void {
   const rename = (site: string): string => names.get(site) ?? site
   const visit = (value: YamlValue, key: string): YamlValue => {
-    if (value instanceof Noted) return new Noted(visit(value.value, key), value.origin)
+    if (value instanceof ValueWithOrigin) return new ValueWithOrigin(visit(value.value, key), value.origin)
     if (typeof value === 'string') return key === 'areas' || key === 'sites' ? rename(value) : value
     if (Array.isArray(value)) return value.map((item) => visit(item, key))
     if (!(value instanceof Map)) return value
@@ -87,12 +87,12 @@ export function renamePools(service: Section, names: ReadonlyMap<string, string>
   for (const key of ['policy', 'pools']) service.set(key, visit(service.get(key)!, key))
 }
 
-function isDraw(service: Section): boolean {
+function isDraw(service: YamlSection): boolean {
   return service.get('policy') === 'weighted' && getPools(service).size === 1
 }
 
-function getPools(service: Section): Section {
-  return service.get('pools') as Section
+function getPools(service: YamlSection): YamlSection {
+  return service.get('pools') as YamlSection
 }
 
 /** The address or host name of an endpoint, which is the value of its first key. */
@@ -102,5 +102,5 @@ function readTarget(endpoint: YamlValue): string {
 }
 
 function unwrap(value: YamlValue): YamlValue {
-  return value instanceof Noted ? value.value : value
+  return value instanceof ValueWithOrigin ? value.value : value
 }

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { isIP } from 'node:net'
 import fc from 'fast-check'
-import { formatAddress, isWildcard, readAddress } from './address.ts'
+import { formatAddress, isUnspecifiedAddress, readAddress } from './address.ts'
 
 describe('readAddress', () => {
   test.each([
@@ -58,7 +58,7 @@ describe('formatAddress', () => {
 })
 
 test('only 0.0.0.0 and :: stand for all addresses of a machine', () => {
-  expect(['0.0.0.0', '::', '0.0.0.1', '::1', '127.0.0.1'].filter(isWildcard)).toEqual(['0.0.0.0', '::'])
+  expect(['0.0.0.0', '::', '0.0.0.1', '::1', '127.0.0.1'].filter(isUnspecifiedAddress)).toEqual(['0.0.0.0', '::'])
 })
 
 describe('any address', () => {

@@ -20,7 +20,7 @@ export function formatAddress(address: Uint8Array): string {
 }
 
 /** Whether a formatted address stands for all addresses of a machine: `0.0.0.0` or `::`. */
-export function isWildcard(address: string): boolean {
+export function isUnspecifiedAddress(address: string): boolean {
   return address === '0.0.0.0' || address === '::'
 }
 

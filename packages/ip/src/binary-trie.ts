@@ -33,12 +33,12 @@ export class BinaryTrie {
   }
 
   /** Joins two halves to one range. */
-  join(zero: number, one: number): number {
-    if (zero === one && zero >= 0) return zero
+  join(lower: number, upper: number): number {
+    if (lower === upper && lower >= 0) return lower
     const at = this.#size * 2
     if (at === this.#children.length) this.#grow()
-    this.#children[at] = zero
-    this.#children[at + 1] = one
+    this.#children[at] = lower
+    this.#children[at + 1] = upper
     return ~this.#size++
   }
 
@@ -73,10 +73,10 @@ export class BinaryTrie {
   #withPrefix(reference: number, prefix: Prefix, leaf: number, depth: number): number {
     if (depth === prefix.length || reference === leaf) return leaf
     const zero = reference < 0 ? this.half(reference, 0) : reference
-    const one = reference < 0 ? this.half(reference, 1) : reference
+    const oneBranch = reference < 0 ? this.half(reference, 1) : reference
     const bit = (prefix.address[depth >> 3]! >> (7 - (depth & 7))) & 1
-    if (bit === 0) return this.join(this.#withPrefix(zero, prefix, leaf, depth + 1), one)
-    return this.join(zero, this.#withPrefix(one, prefix, leaf, depth + 1))
+    if (bit === 0) return this.join(this.#withPrefix(zero, prefix, leaf, depth + 1), oneBranch)
+    return this.join(zero, this.#withPrefix(oneBranch, prefix, leaf, depth + 1))
   }
 
   /** Grows the array of nodes in large steps: unused memory costs only address space, but copying takes time. */

@@ -8,7 +8,7 @@ export const SURROUNDINGS_MAX = 16
 export const BLOCK_LEAVES_MAX = 32
 
 /** The number in the last word of a list. No leaf may have it. */
-export const END = 0xffffff
+export const LIST_END = 0xffffff
 
 /** A marker in place of a scope: the block itself must be divided. */
 export const DIVIDED = 127
@@ -49,11 +49,11 @@ class SurroundingsBuilder {
   #summaries = new Int32Array(1 << 22)
   #summariesEnd = 1
   /** By number: the last summary that has it, or its negative while the list of that summary is made. */
-  readonly #marks = new Int32Array(END)
+  readonly #marks = new Int32Array(LIST_END)
   /** By depth + 1: the list of the prefix that is being written. */
-  readonly #open = new Int32Array(34 * LIST_WORDS).fill(END)
+  readonly #open = new Int32Array(34 * LIST_WORDS).fill(LIST_END)
   /** The finished lists. The first list is that of all blocks without room: their queries read the leaves. */
-  readonly #lists = new Uint32Array(END).fill((DIVIDED << 24) | END, 0, 1)
+  readonly #lists = new Uint32Array(LIST_END).fill((DIVIDED << 24) | LIST_END, 0, 1)
   #end = 1
 
   constructor(trie: BinaryTrie) {
@@ -68,21 +68,21 @@ class SurroundingsBuilder {
       return block
     }
     const zero = this.summarise(this.#trie.half(reference, 0), depth + 1, deepest)
-    const one = this.summarise(this.#trie.half(reference, 1), depth + 1, deepest)
-    const summary = this.#begin(zero, one)
+    const oneBranch = this.summarise(this.#trie.half(reference, 1), depth + 1, deepest)
+    const summary = this.#begin(zero, oneBranch)
     const words = this.#summaries
     for (let i = 0; i < words[zero + COUNT]!; i++) this.#collect(words[zero + NUMBERS + i]!, summary)
-    for (let i = 0; i < words[one + COUNT]!; i++) this.#collect(words[one + NUMBERS + i]!, summary)
+    for (let i = 0; i < words[oneBranch + COUNT]!; i++) this.#collect(words[oneBranch + NUMBERS + i]!, summary)
     return summary
   }
 
-  #begin(zero: number, one: number): number {
+  #begin(zeroBranch: number, oneBranch: number): number {
     const summary = this.#summariesEnd
     if (summary + NUMBERS + LIST_WORDS > this.#summaries.length) {
       this.#summaries = new Int32Array(this.#summaries.buffer.transfer(2 * this.#summaries.byteLength))
     }
-    this.#summaries[summary + ZERO] = zero
-    this.#summaries[summary + ONE] = one
+    this.#summaries[summary + ZERO] = zeroBranch
+    this.#summaries[summary + ONE] = oneBranch
     this.#summariesEnd += NUMBERS
     return summary
   }
@@ -127,7 +127,7 @@ class SurroundingsBuilder {
     const open = this.#open
     const count = this.#summaries[summary + COUNT]!
     if (count > SURROUNDINGS_MAX) {
-      open[start] = scope | END
+      open[start] = scope | LIST_END
       return start + 1
     }
     for (let i = 0; i < count; i++) {
@@ -137,8 +137,8 @@ class SurroundingsBuilder {
     }
     let end = start + count
     let above = start - LIST_WORDS
-    for (; (open[above]! & END) !== END; above++) {
-      if (this.#marks[open[above]! & END] !== -summary) open[end++] = open[above]!
+    for (; (open[above]! & LIST_END) !== LIST_END; above++) {
+      if (this.#marks[open[above]! & LIST_END] !== -summary) open[end++] = open[above]!
     }
     open[end] = open[above]!
     return end + 1

@@ -1,4 +1,4 @@
-import { BLOCK_LEAVES_MAX, DIVIDED, END } from './build-surroundings.ts'
+import { BLOCK_LEAVES_MAX, DIVIDED, LIST_END } from './build-surroundings.ts'
 import { entryAt, findLeaf, firstEntry, leafLength, leafNumber, NODE_FLAG } from './prefix-trie.ts'
 
 /** A prefix trie, and the class of each number in its leaves. Many tables can share one trie. */
@@ -37,7 +37,7 @@ export function findScope(table: ClassTable, leaf: number, octets: Uint8Array, f
   const wanted = classOf[leafNumber(leaf)]!
   let at = findList(surroundings, octets, 0, family)
   let word = surroundings[at]!
-  while (leafNumber(word) !== END && classOf[leafNumber(word)] === wanted) word = surroundings[++at]!
+  while (leafNumber(word) !== LIST_END && classOf[leafNumber(word)] === wanted) word = surroundings[++at]!
   const length = leafLength(word)
   if (length !== DIVIDED) return length
   return widenInNode(world, classOf, wanted, octets, 2, firstEntry(world, octets, 0, family)) & 0xff

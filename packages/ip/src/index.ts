@@ -5,7 +5,7 @@
  * from the tree of `binary-trie.ts`.
  */
 
-export { type Address, formatAddress, isWildcard, readAddress } from './address.ts'
+export { type Address, formatAddress, isUnspecifiedAddress, readAddress } from './address.ts'
 export { BinaryTrie, type TrieRoots } from './binary-trie.ts'
 export { buildPrefixTrie } from './build-prefix-trie.ts'
 export { buildSurroundings } from './build-surroundings.ts'

@@ -1,5 +1,5 @@
 import { readObject } from './objects.ts'
-import { outcomeOf } from './outcome.ts'
+import { objectOutcomeOf } from './outcome.ts'
 import { planLists } from './plan-lists.ts'
 import { gateway, patched, route, service, slice } from './testing/manifests.ts'
 import { plan } from './testing/plan.ts'
@@ -48,7 +48,9 @@ test('a misspelt annotation is named when it withdraws an object, and its remova
   const misspelt = annotated(SERVICE, { 'windrose/host': 'a' })
   const withdrawn = readObject('Service', misspelt, readObject('Service', SERVICE))
   const [planned] = planLists([withdrawn], undefined, () => false).objects
-  expect(outcomeOf(planned, new Map(), 'fra').message).toMatch(/"windrose\/host".*; no longer published at site fra$/)
+  expect(objectOutcomeOf(planned, new Map(), 'fra').message).toMatch(
+    /"windrose\/host".*; no longer published at site fra$/,
+  )
   expect(readObject('Service', annotated(SERVICE, {}), readObject('Service', misspelt)).publication).toBeUndefined()
 })
 

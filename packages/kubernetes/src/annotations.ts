@@ -33,8 +33,8 @@ const PUBLISH = 'windrose/publish'
 const WEIGHT = 'windrose/weight'
 const SCALES_TO_ZERO = 'windrose/scales-to-zero'
 /** The annotation that replaces the addresses in a status. */
-export const ADDRESS = 'windrose/address'
-const KNOWN = [HOSTNAME, PUBLISH, WEIGHT, ADDRESS, SCALES_TO_ZERO]
+export const ADDRESS_ANNOTATION = 'windrose/address'
+const KNOWN = [HOSTNAME, PUBLISH, WEIGHT, ADDRESS_ANNOTATION, SCALES_TO_ZERO]
 /** Of host names, and of addresses. */
 const WORDS_MAX = 100
 const NOTHING = { hosts: [], hasOwnHosts: false, weight: 1, scalesToZero: false, problems: [] }
@@ -51,7 +51,9 @@ export function readPublication(
   const read = isPublishable ? readWish(kind, manifest, before?.state === 'ignored' ? undefined : before) : undefined
   // The other annotations of an object that is turned off wait for its return.
   const isUsed = read !== undefined || (isPublishable && keys.includes(PUBLISH))
-  const idle = isUsed ? [] : keys.filter((key) => KNOWN.includes(key) && (kind !== 'Gateway' || key !== ADDRESS))
+  const idle = isUsed
+    ? []
+    : keys.filter((key) => KNOWN.includes(key) && (kind !== 'Gateway' || key !== ADDRESS_ANNOTATION))
   const advice = isPublishable ? `set ${HOSTNAME} or ${PUBLISH}` : `annotate a route, an Ingress or a Service`
   const problems = [
     ...(unknown.length === 0
@@ -73,8 +75,12 @@ function readWish(
   if (publish === 'false' || (named === undefined && publish === undefined)) {
     return before && { ...NOTHING, state: 'withdrawn' }
   }
-  if (kind === 'Service' && spec.type !== 'LoadBalancer' && (spec.type !== 'NodePort' || !(ADDRESS in annotations))) {
-    const problem = `the Service has the type ${spec.type}: expected LoadBalancer, or NodePort with ${ADDRESS}`
+  if (
+    kind === 'Service' &&
+    spec.type !== 'LoadBalancer' &&
+    (spec.type !== 'NodePort' || !(ADDRESS_ANNOTATION in annotations))
+  ) {
+    const problem = `the Service has the type ${spec.type}: expected LoadBalancer, or NodePort with ${ADDRESS_ANNOTATION}`
     return { ...NOTHING, state: 'invalid', problems: [problem] }
   }
   const problems: string[] = []
@@ -112,12 +118,12 @@ function readWish(
 
 /** The addresses that an annotation gives; undefined without one. */
 export function readGivenAddresses({ metadata }: Manifest): LoadBalancer | undefined {
-  const text = metadata.annotations?.[ADDRESS]
+  const text = metadata.annotations?.[ADDRESS_ANNOTATION]
   if (text === undefined) return undefined
   const targets = wordsOf(text)
   const invalid = targets.length === 0 || targets.length > WORDS_MAX ? text : targets.find((word) => !isIP(word))
   if (invalid === undefined) return { targets }
-  const problem = `invalid ${ADDRESS} ${quote(invalid)}: expected 1 to ${WORDS_MAX} IP addresses, separated by commas`
+  const problem = `invalid ${ADDRESS_ANNOTATION} ${quote(invalid)}: expected 1 to ${WORDS_MAX} IP addresses, separated by commas`
   return { targets: [], problem }
 }
 

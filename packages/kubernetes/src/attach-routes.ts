@@ -18,7 +18,7 @@ export interface Frontend {
 
 /** Returns a function that follows a route to the listeners and the addresses of its Gateways, which are among `all`. */
 export function attachRoutes(all: readonly ClusterObject[]): (route: AnnotatedObject) => readonly Frontend[] {
-  const byLabel = new Map(all.filter(({ listeners }) => listeners).map((one) => [labelOf(one, one), one]))
+  const byLabel = new Map(all.filter(({ listeners }) => listeners).map((object) => [labelOf(object, object), object]))
   const attach = (route: AnnotatedObject, reference: ParentRef): Frontend => {
     const label = labelOf(reference, route)
     const parent = byLabel.get(label)
@@ -63,18 +63,22 @@ function servedHosts(
 ): Pick<Frontend, 'hosts' | 'lack' | 'problem'> {
   const hostsOn = ({ hostname }: GatewayListener): readonly string[] => intersect(own, hostname)
   const possible = parent
-    .listeners!.filter((one) => (sectionName ?? one.name) === one.name && (port ?? one.port) === one.port)
-    .filter((one) => admits(one, parent, route) !== false && (own.length === 0 || hostsOn(one).length > 0))
+    .listeners!.filter(
+      (listener) => (sectionName ?? listener.name) === listener.name && (port ?? listener.port) === listener.port,
+    )
+    .filter(
+      (listener) => admits(listener, parent, route) !== false && (own.length === 0 || hostsOn(listener).length > 0),
+    )
   // The route is accepted, so one of these admits it. If they have the same rule, all do.
-  const areAlike = possible.every((one) =>
-    isDeepStrictEqual(one.allowedRoutes?.namespaces, possible[0]!.allowedRoutes?.namespaces),
+  const areAlike = possible.every((listener) =>
+    isDeepStrictEqual(listener.allowedRoutes?.namespaces, possible[0]!.allowedRoutes?.namespaces),
   )
   // Where it is unknown, a route gets the names that it lists itself, but none of the listener's.
-  const hosts = possible.flatMap((one) =>
-    hostsOn(one).filter((host) => areAlike || admits(one, parent, route) || own.includes(host)),
+  const hosts = possible.flatMap((listener) =>
+    hostsOn(listener).filter((host) => areAlike || admits(listener, parent, route) || own.includes(host)),
   )
   const label = labelOf(parent, parent)
-  const unknown = possible.find((one) => hostsOn(one).some((host) => !hosts.includes(host)))
+  const unknown = possible.find((listener) => hostsOn(listener).some((host) => !hosts.includes(host)))
   if (unknown !== undefined) {
     const why = `the listener ${unknown.name} of ${label} selects namespaces by labels, which the controller cannot read`
     return { hosts, problem: `${unknown.hostname} is not published: ${why}; name the listener in sectionName` }
@@ -115,10 +119,10 @@ function selects({ matchLabels = {}, matchExpressions = [] }: LabelSelector, nam
 function intersect(hosts: readonly string[], listener: string | undefined): readonly string[] {
   if (listener === undefined) return hosts
   if (hosts.length === 0) return [listener]
-  return hosts.flatMap((host) => (covers(listener, host) ? host : covers(host, listener) ? listener : []))
+  return hosts.flatMap((host) => (coversHost(listener, host) ? host : coversHost(host, listener) ? listener : []))
 }
 
 /** Whether a host name or a wildcard matches a name. */
-export function covers(pattern: string, name: string): boolean {
+export function coversHost(pattern: string, name: string): boolean {
   return pattern === name || (pattern.startsWith('*.') && name.endsWith(pattern.slice(1)))
 }

@@ -2,15 +2,23 @@ import { once } from 'node:events'
 import { createServer } from 'node:http'
 import { text } from 'node:stream/consumers'
 import { setTimeout as pause } from 'node:timers/promises'
-import { createClient } from '@windrose/api'
+import { createApiClient } from '@windrose/api'
 import { ClusterApi } from './cluster-api.ts'
 import { Controller } from './controller.ts'
 import { gateway, patched, route, service, slice } from './testing/manifests.ts'
-import { TIMES } from './times.ts'
+import { CONTROLLER_TIMES } from './times.ts'
 
 const A = '192.0.2.1'
 const B = '192.0.2.2'
-const QUICK = { ...TIMES, mergeMs: 1, retryMs: 2, retryMaxMs: 5, eventMs: 1, resolveMinMs: 2, resolveMaxMs: 2 }
+const QUICK = {
+  ...CONTROLLER_TIMES,
+  mergeMs: 1,
+  retryMs: 2,
+  retryMaxMs: 5,
+  eventMs: 1,
+  resolveMinMs: 2,
+  resolveMaxMs: 2,
+}
 const closers = []
 afterEach(async () => {
   for (const close of closers.splice(0).reverse()) await close()
@@ -52,7 +60,8 @@ async function openCluster(services, byPath = {}) {
   return Object.assign(cluster, { emit, disconnect: () => server.closeAllConnections() })
 }
 
-const print = (one) => (one.ready === false ? `${one.address} not ready` : (one.address ?? one))
+const print = (endpoint) =>
+  endpoint.ready === false ? `${endpoint.address} not ready` : (endpoint.address ?? endpoint)
 
 /** `respond` runs when the good server has taken the lists. */
 function start(cluster, { times = {}, before = [], resolve = undefined, respond = undefined } = {}) {
@@ -70,7 +79,7 @@ function start(cluster, { times = {}, before = [], resolve = undefined, respond 
     namespaces: [],
     site: 'fra',
     source: 'k8s',
-    recipients: [...before, { label: 'good', client: createClient(put) }],
+    recipients: [...before, { label: 'good', client: createApiClient(put) }],
     resolve,
     log: { info: note, warn: note, error: note },
     times: { ...QUICK, renewMs: 3_600_000, ...times },
@@ -163,7 +172,7 @@ test('moves on from servers that fail, and stays with the one that answers', asy
   const cluster = await openCluster([service('a', 'a', [A])])
   const puts = [jest.fn().mockRejectedValue(new Error('down')), jest.fn().mockResolvedValue({})]
   const { sent } = start(cluster, {
-    before: puts.map((put) => ({ label: 'bad', client: createClient(put) })),
+    before: puts.map((put) => ({ label: 'bad', client: createApiClient(put) })),
     times: { renewMs: 2 },
   })
   await until(() => sent.length > 2)

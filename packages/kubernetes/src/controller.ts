@@ -4,12 +4,12 @@ import type { Log } from '@windrose/system'
 import { type ClusterApi, hasStatus, retryAfterMs } from './cluster-api.ts'
 import { EventRecorder } from './event-recorder.ts'
 import { Informer } from './informer.ts'
-import { KINDS, type WatchedKind } from './kinds.ts'
+import { WATCHED_KINDS, type WatchedKind } from './kinds.ts'
 import { LoadBalancerNames, type NameLookup } from './load-balancer-names.ts'
-import { type ObjectOutcome, outcomeOf } from './outcome.ts'
+import { type ObjectOutcome, objectOutcomeOf } from './outcome.ts'
 import { planLists } from './plan-lists.ts'
-import { type Recipient, Sender } from './sender.ts'
-import { type ControllerTimes, TIMES } from './times.ts'
+import { ListSender, type Recipient } from './sender.ts'
+import { CONTROLLER_TIMES, type ControllerTimes } from './times.ts'
 
 interface Parts {
   readonly api: ClusterApi
@@ -43,7 +43,7 @@ export class Controller {
   readonly #abort = new AbortController()
   readonly #informers: readonly Informer[]
   readonly #names: LoadBalancerNames
-  readonly #sender: Sender
+  readonly #sender: ListSender
   readonly #recorder: EventRecorder
   readonly #ended: Promise<unknown>
   /** The names that each object last published, by uid. */
@@ -57,7 +57,7 @@ export class Controller {
 
   /** Starts at once. */
   constructor(given: Parts) {
-    this.#parts = { times: TIMES, ...given }
+    this.#parts = { times: CONTROLLER_TIMES, ...given }
     const onChange = (): void => {
       this.#hasChanged = true
       this.#wake()
@@ -65,10 +65,10 @@ export class Controller {
     const parts = { ...this.#parts, signal: this.#abort.signal, onChange }
     setMaxListeners(0, parts.signal)
     const namespaces = given.namespaces.length === 0 ? [undefined] : [...new Set(given.namespaces)]
-    const kinds = Object.keys(KINDS) as WatchedKind[]
+    const kinds = Object.keys(WATCHED_KINDS) as WatchedKind[]
     this.#informers = kinds.flatMap((kind) => namespaces.map((namespace) => new Informer(kind, namespace, parts)))
     this.#names = new LoadBalancerNames(parts)
-    this.#sender = new Sender(given)
+    this.#sender = new ListSender(given)
     this.#recorder = new EventRecorder(parts)
     this.#ended = Promise.all([this.#run(), ...this.#informers.map((informer) => informer.run())])
   }
@@ -150,7 +150,9 @@ export class Controller {
       if (!(await this.#sender.send(lists, signal))) return 'failed'
       this.#sent = text
     }
-    this.#recorder.record(objects.map((one) => [one.object, outcomeOf(one, this.#sender.refused, this.#parts.site)]))
+    this.#recorder.record(
+      objects.map((plan) => [plan.object, objectOutcomeOf(plan, this.#sender.refused, this.#parts.site)]),
+    )
     return mustSend ? 'sent' : 'skipped'
   }
 

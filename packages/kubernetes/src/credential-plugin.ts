@@ -11,9 +11,12 @@ export function limitPlugin(config: KubeConfig): (options: RequestOptions, signa
   const signals = new AsyncLocalStorage<AbortSignal>()
   // The library has no option for this. A test notices if another version renames these fields.
   const { authenticators } = config as unknown as { readonly authenticators: readonly { execFn?: unknown }[] }
-  for (const one of authenticators.filter(({ execFn }) => execFn !== undefined)) {
-    one.execFn = (command: string, args: string[] | undefined, options: SpawnOptionsWithoutStdio): ChildProcess =>
-      startPlugin(command, args ?? [], options, signals.getStore()!)
+  for (const authenticator of authenticators.filter(({ execFn }) => execFn !== undefined)) {
+    authenticator.execFn = (
+      command: string,
+      args: string[] | undefined,
+      options: SpawnOptionsWithoutStdio,
+    ): ChildProcess => startPlugin(command, args ?? [], options, signals.getStore()!)
   }
   return (options, signal) => signals.run(signal, () => config.applyToHTTPSOptions(options))
 }

@@ -4,7 +4,7 @@ import type { Log } from '@windrose/system'
 import { describeConnectionError } from '@windrose/system'
 import { printableText } from '@windrose/text'
 import { type ClusterApi, ClusterRefusal, hasStatus, retryAfterMs } from './cluster-api.ts'
-import { KINDS, pathsOf, type WatchedKind } from './kinds.ts'
+import { pathsOf, WATCHED_KINDS, type WatchedKind } from './kinds.ts'
 import type { Manifest } from './manifest.ts'
 import { type ClusterObject, readObject } from './objects.ts'
 import type { ControllerTimes } from './times.ts'
@@ -40,7 +40,7 @@ export class Informer {
   #openingSince: number | undefined
 
   constructor(kind: WatchedKind, namespace: string | undefined, parts: Parts) {
-    const { plural } = KINDS[kind]
+    const { plural } = WATCHED_KINDS[kind]
     this.kind = kind
     this.namespace = namespace
     this.label = namespace === undefined ? plural : `${plural} in ${namespace}`
@@ -76,12 +76,12 @@ export class Informer {
   async #followIfAllowed(): Promise<void> {
     const { api, signal, times, log } = this.#parts
     const { kind, label } = this
-    const { withoutRight } = KINDS[kind]
+    const { withoutRight } = WATCHED_KINDS[kind]
     try {
       await this.#follow()
     } catch (error) {
       // A right that is taken away must not withdraw names.
-      const isUsed = this.objects.values().some((one) => one.listeners || one.publication?.state !== 'ignored')
+      const isUsed = this.objects.values().some((object) => object.listeners || object.publication?.state !== 'ignored')
       const isNeeded = withoutRight === undefined || (kind !== 'EndpointSlice' && isUsed)
       if (isNeeded || !hasStatus(error, 403)) throw error
       if (!this.#expectsDenial) {
@@ -128,7 +128,7 @@ export class Informer {
         metadata = page.metadata
       } while (metadata.continue)
     } catch (error) {
-      if (hasStatus(error, 404) && metadata === undefined && KINDS[this.kind].isOptional) return undefined
+      if (hasStatus(error, 404) && metadata === undefined && WATCHED_KINDS[this.kind].isOptional) return undefined
       throw error
     }
     this.objects = objects

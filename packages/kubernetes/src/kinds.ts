@@ -24,7 +24,7 @@ const ofGatewayApi = (plural: string, versions: readonly string[] = ['v1']): Res
 })
 
 /** The kinds that the controller watches. */
-export const KINDS: Readonly<Record<WatchedKind, Resource>> = {
+export const WATCHED_KINDS: Readonly<Record<WatchedKind, Resource>> = {
   Service: { plural: 'services', apiVersions: ['v1'] },
   Ingress: { plural: 'ingresses', apiVersions: ['networking.k8s.io/v1'] },
   EndpointSlice: {
@@ -44,7 +44,7 @@ export const KINDS: Readonly<Record<WatchedKind, Resource>> = {
 
 /** The paths of a kind's collection, one for each version. Without a namespace, they have the objects of all. */
 export function pathsOf(kind: WatchedKind, namespace: string | undefined): readonly string[] {
-  const { apiVersions, plural } = KINDS[kind]
+  const { apiVersions, plural } = WATCHED_KINDS[kind]
   const scope = namespace === undefined ? '' : `/namespaces/${namespace}`
   return apiVersions.map((version) => `/${version === 'v1' ? 'api' : 'apis'}/${version}${scope}/${plural}`)
 }

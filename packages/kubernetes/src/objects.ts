@@ -1,5 +1,5 @@
 import { type LoadBalancer, type Publication, readGivenAddresses, readPublication } from './annotations.ts'
-import { GATEWAY_GROUP, KINDS, type WatchedKind } from './kinds.ts'
+import { GATEWAY_GROUP, WATCHED_KINDS, type WatchedKind } from './kinds.ts'
 import type { GatewayListener, IngressBackend, Manifest, ParentRef, WithConditions } from './manifest.ts'
 
 /** What the controller keeps of an object. A change of anything else causes no work. */
@@ -38,7 +38,7 @@ export interface Backend {
 
 /** Reads what the controller keeps of an object; undefined if it plays no part. `before` is its last version. */
 export function readObject(kind: WatchedKind, manifest: Manifest, before?: ClusterObject): ClusterObject | undefined {
-  const { apiVersion = KINDS[kind].apiVersions[0]!, metadata } = manifest
+  const { apiVersion = WATCHED_KINDS[kind].apiVersions[0]!, metadata } = manifest
   const { namespace, name, uid } = metadata
   // A finalizer keeps the object while its load balancer is taken down.
   if (metadata.deletionTimestamp !== undefined) return undefined
@@ -59,10 +59,12 @@ function readParts(kind: WatchedKind, manifest: Manifest, isAnnotated: boolean):
   }
   if (kind === 'Gateway') return { balancer: balancerOf(manifest), listeners: spec.listeners ?? [] }
   if (kind === 'ListenerSet') {
-    const refused = status.listeners?.filter((one) => acceptanceOf(one) === 'False').map((one) => one.name)
+    const refused = status.listeners
+      ?.filter((listener) => acceptanceOf(listener) === 'False')
+      .map((listener) => listener.name)
     return {
       parents: acceptanceOf(status) === 'True' && spec.parentRef !== undefined ? [spec.parentRef] : [],
-      listeners: spec.listeners?.filter((one) => !refused?.includes(one.name)) ?? [],
+      listeners: spec.listeners?.filter((listener) => !refused?.includes(listener.name)) ?? [],
     }
   }
   if (kind === 'Service') {
@@ -116,7 +118,7 @@ function backendsOfRoute({ metadata, spec }: Manifest): readonly Backend[] {
  * written: NGINX Gateway Fabric may add a `sectionName`, and neither it nor Kong writes the `port`.
  */
 function acceptingParents({ metadata, spec, status }: Manifest): readonly ParentRef[] {
-  const keyOf = ({
+  const refKey = ({
     group = GATEWAY_GROUP,
     kind = 'Gateway',
     namespace = metadata.namespace,
@@ -124,7 +126,7 @@ function acceptingParents({ metadata, spec, status }: Manifest): readonly Parent
   }: ParentRef): string => [group, kind, namespace, name].join('/')
   const agree = (a: unknown, b: unknown): boolean => a === undefined || b === undefined || a === b
   const isSame = (a: ParentRef, b: ParentRef): boolean =>
-    keyOf(a) === keyOf(b) && agree(a.sectionName, b.sectionName) && agree(a.port, b.port)
+    refKey(a) === refKey(b) && agree(a.sectionName, b.sectionName) && agree(a.port, b.port)
   const accepted = status?.parents?.filter((parent) => acceptanceOf(parent) === 'True') ?? []
   return (spec?.parentRefs ?? [])
     .filter(({ group = GATEWAY_GROUP }) => group === GATEWAY_GROUP)

@@ -12,7 +12,7 @@ export interface ObjectOutcome {
  * The outcome of an object; undefined while it is open. The reason is the worst of what has happened, and the message has all of it.
  * `refused` has the server's reasons, by `HOST` or by `HOST ADDRESS`.
  */
-export function outcomeOf(
+export function objectOutcomeOf(
   { object, hosts, unready, addresses, problems, lack, isPending }: ObjectPlan,
   refused: ReadonlyMap<string, string>,
   site: string,

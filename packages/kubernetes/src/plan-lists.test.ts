@@ -148,12 +148,12 @@ test('a NodePort Service is published only with an address of its own', () => {
     Service: [withType('a', 'NodePort', given), withType('b', 'NodePort'), withType('c', 'ClusterIP', given)],
   })
   expect(lists).toEqual({ 'a.example': [A] })
-  expect(events.map((one) => one.split(':')[0])).toEqual(['Published', 'Invalid', 'Invalid'])
+  expect(events.map((event) => event.split(':')[0])).toEqual(['Published', 'Invalid', 'Invalid'])
 })
 
 test('a host whose objects have no address is listed as lacking one', () => {
-  const all = [service('a', 'a.example,b.example', []), service('b', 'b.example', [B])].map((one) =>
-    readObject('Service', one),
+  const all = [service('a', 'a.example,b.example', []), service('b', 'b.example', [B])].map((object) =>
+    readObject('Service', object),
   )
   expect(
     planLists(

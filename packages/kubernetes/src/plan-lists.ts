@@ -1,6 +1,6 @@
 import { isIP } from 'node:net'
-import { ADDRESS, type LoadBalancer } from './annotations.ts'
-import { attachRoutes, covers, type Frontend } from './attach-routes.ts'
+import { ADDRESS_ANNOTATION, type LoadBalancer } from './annotations.ts'
+import { attachRoutes, coversHost, type Frontend } from './attach-routes.ts'
 import type { AnnotatedObject, ClusterObject } from './objects.ts'
 import { readReadiness } from './readiness.ts'
 
@@ -78,7 +78,7 @@ export function planLists(
     if (state !== 'wanted') return []
     if (object.parents !== undefined) return attach(object)
     // A host without a backend only redirects.
-    const routed = specHosts.filter((one) => object.backends?.some(({ host }) => host === one))
+    const routed = specHosts.filter((specHost) => object.backends?.some(({ host }) => host === specHost))
     return [{ hosts, balancer: object.balancer!, ...(hasOwnHosts && { routed }) }]
   }
   const plan = (object: AnnotatedObject): ObjectPlan => {
@@ -118,7 +118,7 @@ export function planLists(
       isPending,
     }
   }
-  const objects = all.filter((one): one is AnnotatedObject => one.publication !== undefined).map(plan)
+  const objects = all.filter((object): object is AnnotatedObject => object.publication !== undefined).map(plan)
   const lists = sorted(byHost).map(([host, endpoints]) => ({
     host,
     endpoints: sorted(endpoints).map(([address, { weight, isReady = null, routed }]) => {
@@ -142,7 +142,7 @@ interface Listed {
 
 /** The name that a check must ask for to reach the application; undefined if that is `host` itself, or is not known. */
 function chooseRoutedHost(host: string, routed: Routed): string | undefined {
-  if (routed.some((pattern) => covers(pattern, host))) return undefined
+  if (routed.some((pattern) => coversHost(pattern, host))) return undefined
   const names = routed.toSorted()
   return names.find((name) => !name.startsWith('*')) ?? names[0]?.replace('*', 'www')
 }
@@ -154,17 +154,17 @@ interface FoundAddresses extends Pick<ObjectPlan, 'addresses' | 'lack' | 'isPend
 
 function findAddresses({ targets, problem }: LoadBalancer, resolved: (name: string) => ResolvedName): FoundAddresses {
   const none = { addresses: [], unknown: [], lack: undefined, isPending: false }
-  if (problem !== undefined) return { ...none, unknown: [ADDRESS] }
+  if (problem !== undefined) return { ...none, unknown: [ADDRESS_ANNOTATION] }
   if (targets.length === 0) return { ...none, lack: 'the load balancer has no address yet' }
   const found = targets.map((target): ResolvedName & { target: string } =>
     isIP(target) ? { target, addresses: [target] } : { target, ...resolved(target) },
   )
-  const failed = found.find((one) => !one.addresses?.length && one.problem !== undefined)
+  const failed = found.find((resolved) => !resolved.addresses?.length && resolved.problem !== undefined)
   return {
     addresses: found.flatMap(({ addresses = [] }) => addresses),
     unknown: found.flatMap(({ target, addresses }) => (addresses === undefined ? target : [])),
     lack: failed && `cannot resolve ${failed.target}: ${failed.problem}`,
-    isPending: found.some((one) => one.addresses === undefined && one.problem === undefined),
+    isPending: found.some((resolved) => resolved.addresses === undefined && resolved.problem === undefined),
   }
 }
 

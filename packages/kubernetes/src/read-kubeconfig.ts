@@ -38,19 +38,21 @@ export function readKubeconfig(
   wanted: string | undefined,
 ): { readonly cluster: KubeCluster; readonly user: KubeUser } {
   const configs = files.map(readOne)
-  const name = wanted ?? configs.map((one) => one['current-context']).find(Boolean) ?? ''
-  const contexts = configs.flatMap((one) => one.contexts ?? [])
-  const context = contexts.find((one) => one.name === name)?.context
-  const cluster = configs.flatMap((one) => one.clusters ?? []).find((one) => one.name === context?.cluster)?.cluster
+  const name = wanted ?? configs.map((config) => config['current-context']).find(Boolean) ?? ''
+  const contexts = configs.flatMap((config) => config.contexts ?? [])
+  const context = contexts.find((entry) => entry.name === name)?.context
+  const cluster = configs
+    .flatMap((config) => config.clusters ?? [])
+    .find((entry) => entry.name === context?.cluster)?.cluster
   if (!cluster) {
-    const known = printableText(contexts.map((one) => one.name).join(', ')) || 'none'
+    const known = printableText(contexts.map((entry) => entry.name).join(', ')) || 'none'
     throw new Error(
       `the kubeconfig has no cluster for the context ${JSON.stringify(name)}: choose one with --context (it has: ${known})`,
     )
   }
   return {
     cluster,
-    user: configs.flatMap((one) => one.users ?? []).find((one) => one.name === context?.user)?.user ?? {},
+    user: configs.flatMap((config) => config.users ?? []).find((entry) => entry.name === context?.user)?.user ?? {},
   }
 }
 

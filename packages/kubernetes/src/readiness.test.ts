@@ -65,8 +65,8 @@ test.each([
   ['forward', true],
 ])('beside a dead backend and a rule without paths, an action of the type %s makes a host ready: %s', (type, ready) => {
   const annotations = { 'windrose/publish': 'true', 'alb.ingress.kubernetes.io/actions.act': JSON.stringify({ type }) }
-  const paths = [{ name: 'act', port: { name: 'use-annotation' } }, { name: 'down' }].map((one) => ({
-    backend: { service: one },
+  const paths = [{ name: 'act', port: { name: 'use-annotation' } }, { name: 'down' }].map((backend) => ({
+    backend: { service: backend },
   }))
   const spec = { rules: [{ host: 'www' }, { host: 'www', http: { paths } }] }
   expect(plan({ ...BACKENDS, Ingress: [{ ...ingress('a', [], [A], annotations), spec }] }).lists).toEqual({

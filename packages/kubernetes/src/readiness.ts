@@ -24,7 +24,8 @@ export function readReadiness(all: readonly ClusterObject[], seesSlices: (namesp
     if (publication.scalesToZero || !seesSlices(namespace)) return true
     const own = backends.filter((backend) => backend.host === host)
     // A name of the annotation stands for all hosts of the object.
-    const serving = own.length > 0 ? own : backends.filter((one) => publication.hasOwnHosts || one.host === undefined)
+    const serving =
+      own.length > 0 ? own : backends.filter((backend) => publication.hasOwnHosts || backend.host === undefined)
     return serving.length === 0 ? undefined : serving.some(isReady)
   }
 }

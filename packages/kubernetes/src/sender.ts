@@ -18,7 +18,7 @@ interface SenderParts {
 }
 
 /** Sends lists to one server, which shares them with the others. It stays with a server until that one fails. */
-export class Sender {
+export class ListSender {
   /** Why the last lists have reached no server. */
   problem: string | undefined = 'nothing sent yet'
   /** Why the server has refused lists, by `HOST`, and single addresses, by `HOST ADDRESS`. */

@@ -23,7 +23,7 @@ export interface ControllerTimes {
 }
 
 /** The intervals that docs/how-to/kubernetes.md states. */
-export const TIMES: ControllerTimes = {
+export const CONTROLLER_TIMES: ControllerTimes = {
   mergeMs: 25,
   renewMs: 60_000,
   retryMs: 500,

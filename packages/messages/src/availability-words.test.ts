@@ -1,4 +1,4 @@
-import { availabilityWords, figuresWords, secondsWords } from './availability-words.ts'
+import { formatAvailability, formatAvailabilityFigures, formatTimeLost } from './availability-words.ts'
 
 test.each([
   [null, 'no data'],
@@ -9,7 +9,7 @@ test.each([
   [1 - 1e-15, '99.999 %'],
   [1, '100 %'],
 ])('an availability of %p is printed as %p, never rounded up', (availability, text) => {
-  expect(availabilityWords(availability)).toBe(text)
+  expect(formatAvailability(availability)).toBe(text)
 })
 
 test.each([
@@ -20,14 +20,16 @@ test.each([
   [3601, '1 h'],
   [97_300, '1 d 3 h'],
 ])('%p seconds are printed as %p', (seconds, text) => {
-  expect(secondsWords(seconds)).toBe(text)
+  expect(formatTimeLost(seconds)).toBe(text)
 })
 
 test('the last resort, announced outages and time without data are named apart from the figure', () => {
   const nothing = { availability: null, lostSeconds: 0, lastResortSeconds: 0, announcedSeconds: 0, noDataSeconds: 300 }
-  expect(figuresWords(nothing)).toBe('no data')
-  expect(figuresWords({ ...nothing, lastResortSeconds: 60 })).toBe('last resort for 1 min, no data for 5 min')
-  expect(figuresWords({ ...nothing, availability: 0.9995, lostSeconds: 43, announcedSeconds: 3600 })).toBe(
+  expect(formatAvailabilityFigures(nothing)).toBe('no data')
+  expect(formatAvailabilityFigures({ ...nothing, lastResortSeconds: 60 })).toBe(
+    'last resort for 1 min, no data for 5 min',
+  )
+  expect(formatAvailabilityFigures({ ...nothing, availability: 0.9995, lostSeconds: 43, announcedSeconds: 3600 })).toBe(
     '99.95 %, 43 s lost, announced outage for 1 h, no data for 5 min',
   )
 })

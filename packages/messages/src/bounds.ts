@@ -1,14 +1,14 @@
 import type { BoundsBody } from '@windrose/api'
-import { clock } from './clock.ts'
+import { formatClock } from './clock.ts'
 
 /** A duration that is known within bounds, in milliseconds. `most` is infinite if no server saw its start or its end. */
-export interface Lasted {
+export interface DurationBounds {
   readonly least: number
   readonly most: number
 }
 
 /** The time from one moment to another. A moment that is known exactly is given in ISO 8601. */
-export function timeBetween(began: BoundsBody, ended: BoundsBody | string): Lasted {
+export function timeBetween(began: BoundsBody, ended: BoundsBody | string): DurationBounds {
   const { earliest, latest } = typeof ended === 'string' ? { earliest: ended, latest: ended } : ended
   const span = (from: string | null, to: string | null, unknown: number): number =>
     from === null || to === null ? unknown : Math.max(0, Date.parse(to) - Date.parse(from))
@@ -19,14 +19,14 @@ export function timeBetween(began: BoundsBody, ended: BoundsBody | string): Last
 export function failoverTime(
   { began, ended }: { readonly began: BoundsBody; readonly ended: BoundsBody | null },
   cachesExpireAt: string,
-): Lasted {
+): DurationBounds {
   const cached = timeBetween(began, cachesExpireAt)
   const down = ended === null ? cached : timeBetween(began, ended)
   return { least: Math.min(cached.least, down.least), most: Math.min(cached.most, down.most) }
 }
 
 /** Formats a duration within bounds: `35 s to 41 s`, `at least 3 min 2 s`. The bounds are rounded outwards, so that they stay true. */
-export function lastedWords({ least, most }: Lasted): string {
+export function formatDurationBounds({ least, most }: DurationBounds): string {
   const low = secondsWords(Math.floor(least / 1000))
   if (most === Infinity) return least < 1000 ? 'an unknown time' : `at least ${low}`
   const high = secondsWords(Math.ceil(most / 1000))
@@ -45,9 +45,9 @@ function secondsWords(seconds: number): string {
  * Formats a time within bounds: `11:12:04 to 11:12:09`, `after 11:12:04`. It has the date if that is not the one of `day`, in epoch
  * milliseconds.
  */
-export function boundsWords({ earliest, latest }: BoundsBody, day: number): string {
-  const from = earliest && clock(earliest, day)
-  const to = latest && clock(latest, day)
+export function formatTimeBounds({ earliest, latest }: BoundsBody, day: number): string {
+  const from = earliest && formatClock(earliest, day)
+  const to = latest && formatClock(latest, day)
   if (from === null) return to === null ? 'unknown' : `by ${to}`
   return to === null ? `after ${from}` : from === to ? from : `${from} to ${to}`
 }

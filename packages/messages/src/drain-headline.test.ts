@@ -86,8 +86,8 @@ test.each([
   [detour('drained', { sites: ['iad'] }), ['api'], 'Clients of api go to iad, which is drained.'],
   [detour('down', { sites: ['iad', 'sin'] }), ['api'], 'Clients of api go to iad and sin, which are down.'],
   [detour('no_address', { family: 'ipv6' }), [], 'Some clients of api lose their IPv6 address.'],
-])('the preview of a drain begins with its harm: %j', (one, stranded, heading) => {
-  const told = judged([load('iad', 820, 1120)], moved, { preview: { stranded, detours: [one] } })
+])('the preview of a drain begins with its harm: %j', (outlook, stranded, heading) => {
+  const told = judged([load('iad', 820, 1120)], moved, { preview: { stranded, detours: [outlook] } })
   expect(told).toEqual({ heading, lead: expect.stringContaining('iad 12 % over its limit'), isRisky: true })
 })
 

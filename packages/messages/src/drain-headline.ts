@@ -82,12 +82,12 @@ function describeDetours(
   all: readonly DetourBody[],
   kind: DetourBody['kind'],
 ): string[] {
-  const detours = all.filter((one) => one.kind === kind)
+  const detours = all.filter((detour) => detour.kind === kind)
   if (detours.length === 0) return []
   const titleOf = titlesOf(sites)
   const names = [...new Set(detours.map(({ service }) => service))]
   const services = formatList(names)
-  const others = [...new Set(detours.flatMap((one) => one.sites))].map(titleOf)
+  const others = [...new Set(detours.flatMap((detour) => detour.sites))].map(titleOf)
   if (kind === 'stays') {
     const why = names.every((name) => preview.stranded.includes(name))
       ? `${services} ${names.length === 1 ? 'has' : 'have'} no other healthy site`
@@ -138,9 +138,9 @@ function describeMoved(clients: ClientsBody, titleOf: (site: string) => string):
     return formatList([...new Set(moves.map(({ to }) => (to === null ? 'nowhere' : titleOf(to))))])
   }
   const { service, weighted, moved } = clients
-  const moving = (clients.services ?? []).filter((one) => one.weighted.moved > 0 || one.moves.length > 0)
+  const moving = (clients.services ?? []).filter((moved) => moved.weighted.moved > 0 || moved.moves.length > 0)
   // The service on the map must not speak for the others at the site.
-  if (moving.some((one) => one.service !== service))
+  if (moving.some((moved) => moved.service !== service))
     return `clients of ${formatCount(moving.length, 'service')} to ${targetsOf(moving)}`
   if (weighted.moved === 0 && moved === 0) return undefined
   const [share, by] = weighted.moved > 0 ? [weighted.moved, weighted.by] : [moved, 'networks' as const]

@@ -1,6 +1,6 @@
 import type { AreaExplanationBody, DecisionBody, ExplainedDecisionBody, ExplanationBody } from '@windrose/api'
 import { formatFraction, formatList, parsePoolId } from '@windrose/text'
-import { clock } from './clock.ts'
+import { formatClock } from './clock.ts'
 import { nameCountry } from './countries.ts'
 
 interface ExplainHeadline {
@@ -17,7 +17,11 @@ export function explainHeadline(
   titleOf: TitleOf = String,
 ): ExplainHeadline {
   if (!('classes' in body))
-    return describeClient(body, titleOf, body.past ? `At ${clock(body.past.at)} this client got` : 'This client gets')
+    return describeClient(
+      body,
+      titleOf,
+      body.past ? `At ${formatClock(body.past.at)} this client got` : 'This client gets',
+    )
   const area = (body.question.client ?? '').replace(/^country:(..)$/, (_, code: string) => nameCountry(code))
   const [first] = body.classes
   const [most, ...others] = body.parts
@@ -48,7 +52,7 @@ function describeClient(
     }
   const where = place?.country === undefined ? '' : ` The client is located in ${nameCountry(place.country)}.`
   return {
-    heading: `${whoGets} ${nameSites(sitesOf(last), titleOf)}${findReason(last, titleOf)}.`,
+    heading: `${whoGets} ${nameSites(decidedSites(last), titleOf)}${findReason(last, titleOf)}.`,
     lead: `Service ${last.service}, TTL ${last.decision.ttl} s.${where}`,
   }
 }
@@ -60,12 +64,12 @@ const UNSTEERED: Readonly<Record<string, string>> = {
 
 function findReason(decided: ExplainedDecisionBody, titleOf: TitleOf): string {
   const { decision, clientClass, usualSites = [] } = decided
-  const sites = sitesOf(decided)
+  const sites = decidedSites(decided)
   const are = (some: readonly string[]): string => (some.length === 1 ? 'is' : 'are')
   if (sites.length > 0 && sites.every((site) => isAllDown(decided, site)))
     return `, which ${are(sites)} down: no site is healthy`
   if (decision.ground === 'drained') return `, which ${are(sites)} drained: no other site is healthy`
-  const states = Map.groupBy(usualSites, (site) => stateOf(decided, site))
+  const states = Map.groupBy(usualSites, (site) => decidedSiteState(decided, site))
   const causes = [...states].flatMap(([state, some]) =>
     state === '' ? [] : `${formatList(some.map(titleOf))} ${are(some)} ${state}`,
   )
@@ -92,18 +96,18 @@ export function answersOf({ decision, picked }: Decided): DecisionBody['variants
 }
 
 /** The sites that the client gets. */
-export function sitesOf(decided: Decided): readonly string[] {
+export function decidedSites(decided: Decided): readonly string[] {
   return [...new Set(answersOf(decided).flatMap(({ endpoints }) => endpoints.map((id) => parsePoolId(id).site)))]
 }
 
 /** `down` or `drained` if that is why the client gets no endpoint of a site, otherwise empty. */
-export function stateOf(decided: Decided & Pick<ExplainedDecisionBody, 'down'>, site: string): string {
+export function decidedSiteState(decided: Decided & Pick<ExplainedDecisionBody, 'down'>, site: string): string {
   const atSite = decided.decision.leftOut.filter(({ endpoint }) => parsePoolId(endpoint).site === site)
   // An endpoint that is forced down may work, so its site is not called down.
   const [state = '', ...others] = new Set(
     atSite.map(({ endpoint, state }) => (decided.down?.includes(endpoint) ? 'down' : state === 'drained' ? state : '')),
   )
-  return others.length > 0 || sitesOf(decided).includes(site) ? '' : state
+  return others.length > 0 || decidedSites(decided).includes(site) ? '' : state
 }
 
 function isAllDown(decided: ExplainedDecisionBody, site: string): boolean {

@@ -1,10 +1,17 @@
 import type { IncidentBody, OverrideBody, SiteBody, StatusBody } from '@windrose/api'
 import { formatCount, formatFraction, formatList, formatNumber, parseOverrideTarget } from '@windrose/text'
-import { clock } from './clock.ts'
+import { formatClock } from './clock.ts'
 import { errorsOf } from './incident-course.ts'
-import { extentWords, isLost, presentExtent, stagesOf, stageWords, worstIncidentsFirst } from './incident-extent.ts'
+import {
+  formatExtent,
+  formatStage,
+  isSiteLostIn,
+  presentExtent,
+  stagesOf,
+  worstIncidentsFirst,
+} from './incident-extent.ts'
 import { largestMove, ongoingServices } from './incident-text.ts'
-import { countAlive, drainedWords, failingNotes, shownCounts, titlesOf } from './status-words.ts'
+import { countAlive, failingNotes, formatDrained, shownCounts, titlesOf } from './status-words.ts'
 import { WEIGHT_WORDS } from './traffic-words.ts'
 
 /** The answer to "are users affected?". */
@@ -154,7 +161,7 @@ function calmHeadline({ sites, problems, notes, overrides, config, now, team }: 
           others.flatMap(([word, count]) => (count === 0 ? [] : `${formatNumber(count)} ${word}`)),
         )}.`
   const drains = overrides.filter(({ action }) => action === 'drain').slice(0, 2)
-  const drained = drains.map((one) => describeDrain(one, titlesOf(sites), Date.parse(now)))
+  const drained = drains.map((drain) => describeDrain(drain, titlesOf(sites), Date.parse(now)))
   const lead = [state, ...drained].join(' ')
   const [failing] = failingNotes({ notes })
   if (failing !== undefined) {
@@ -213,7 +220,7 @@ function incidentHeadline(status: Summary, andFull: string): Headline {
   if (failUntil === Infinity) return hurt(`${what}: some users reach no healthy site.`, `${began}${moves}`.trim())
   if (now < failUntil) {
     return hurt(
-      `${what}: new connections may fail until ${clock(failUntil, now)} UTC.`,
+      `${what}: new connections may fail until ${formatClock(failUntil, now)} UTC.`,
       `${began}${moves}Resolvers may cache the old addresses until then.`,
     )
   }
@@ -235,13 +242,13 @@ function describeOutage(status: Summary): Record<'what' | 'began' | 'moves', str
   const worst = incidents[0]!
   const [first, ...later] = stagesOf(worst)
   const stages = [first, ...later.slice(-1)].map((stage) => {
-    const when = clock(stage.at, Date.parse(status.now))
+    const when = formatClock(stage.at, Date.parse(status.now))
     const why = stage === first ? `: ${worst.reason}` : ''
-    return `${titleOf(worst.site)} ${stageWords(stage, worst, status)} at ${when}${why}. `
+    return `${titleOf(worst.site)} ${formatStage(stage, worst, status)} at ${when}${why}. `
   })
   const lost = status.causes.slice(0, 2).map((cause) => `${describeProblem(cause)} `)
   const { down, partial } = presentExtent(worst)
-  const works = down.length + partial.length === 0 && !isLost(worst, status)
+  const works = down.length + partial.length === 0 && !isSiteLostIn(worst, status)
   const flaps = works ? [`${titleOf(worst.site)} passes its checks now, but has failed repeatedly. `] : []
   // An incident also begins when clients leave a pool that only flaps. Then nothing went down at that time.
   const hasFailed = !works || worst.services.some(({ leftAt }) => leftAt !== undefined)
@@ -261,7 +268,7 @@ function describeSites(incidents: readonly IncidentBody[], status: Summary): str
   const alike = new Map<string, IncidentBody[]>()
   for (const incident of incidents) {
     const { down, partial, unreliable = [], flapping = [] } = presentExtent(incident)
-    const key = isLost(incident, status)
+    const key = isSiteLostIn(incident, status)
       ? ''
       : JSON.stringify([down, partial, unreliable, flapping].map((some) => [...some].sort()))
     alike.set(key, [...(alike.get(key) ?? []), incident])
@@ -271,7 +278,7 @@ function describeSites(incidents: readonly IncidentBody[], status: Summary): str
   const titleOf = titlesOf(status.sites)
   const clauses = named.map((group) => {
     const verb = group.length === 1 ? 'is' : 'are'
-    const extent = isLost(group[0]!, status) ? `${verb} down` : extentWords(presentExtent(group[0]!), verb)
+    const extent = isSiteLostIn(group[0]!, status) ? `${verb} down` : formatExtent(presentExtent(group[0]!), verb)
     return `${formatList(group.map(({ site }) => titleOf(site)))} ${extent}`
   })
   const others = incidents.length - named.flat().length
@@ -294,9 +301,9 @@ function describeDrain(
   titleOf: (site: string) => string,
   now: number,
 ): string {
-  const until = expiresAt === null ? '' : `, until ${clock(expiresAt, now)}`
+  const until = expiresAt === null ? '' : `, until ${formatClock(expiresAt, now)}`
   const parsed = parseOverrideTarget(target)
-  return `${parsed.kind === 'site' ? titleOf(parsed.site) : target} is ${drainedWords({ share })} by ${author}: ${reason}${until}.`
+  return `${parsed.kind === 'site' ? titleOf(parsed.site) : target} is ${formatDrained({ share })} by ${author}: ${reason}${until}.`
 }
 
 function describeProblem({ message }: { readonly message: string }): string {

@@ -3,22 +3,22 @@ import { formatPercent } from '@windrose/text'
 import { WEIGHT_WORDS } from './traffic-words.ts'
 
 /** A period in epoch milliseconds. Its end is infinite while none is known. */
-export interface Span {
+export interface IncidentTimeSpan {
   readonly from: number
   readonly to: number
 }
 
 /** When the site of an incident failed its checks, oldest first. A record without periods counts as one failure. */
-export function outagesOf({ outages, downAt, upAt }: IncidentBody): readonly Span[] {
+export function outagesOf({ outages, downAt, upAt }: IncidentBody): readonly IncidentTimeSpan[] {
   return readSpans(outages ?? [{ from: downAt, to: upAt }], upAt)
 }
 
 /** When new connections could fail because of an incident, oldest first. The last period may end in the future. */
-export function errorsOf({ errors, firstFailureAt, cachesExpireAt, upAt }: IncidentBody): readonly Span[] {
+export function errorsOf({ errors, firstFailureAt, cachesExpireAt, upAt }: IncidentBody): readonly IncidentTimeSpan[] {
   return readSpans(errors ?? [{ from: firstFailureAt, to: cachesExpireAt }], upAt)
 }
 
-function readSpans(periods: NonNullable<IncidentBody['errors']>, upAt: string | null): readonly Span[] {
+function readSpans(periods: NonNullable<IncidentBody['errors']>, upAt: string | null): readonly IncidentTimeSpan[] {
   const read = (time: string | null): number => (time === null ? Infinity : Date.parse(time))
   return periods.map(({ from, to }) => ({ from: read(from), to: Math.min(read(to), read(upAt)) }))
 }
@@ -29,7 +29,7 @@ export function movedShare(moved: readonly { readonly share: number }[]): number
 }
 
 /** Says where the clients of a service went: `25 % of recent queries of web rerouted, mostly to iad`. */
-export function reroutedWords(service: string, { by, moved }: DestinationsBody): string {
+export function formatRerouted(service: string, { by, moved }: DestinationsBody): string {
   const [largest] = moved.toSorted((a, b) => b.share - a.share)
   if (largest === undefined) return `no ${WEIGHT_WORDS[by]} of ${service} rerouted`
   const share = formatPercent(movedShare(moved))

@@ -2,7 +2,7 @@ import type { IncidentBody, SiteBody, StatusBody } from '@windrose/api'
 import { formatList } from '@windrose/text'
 
 /** The services that an incident concerns at one time. Every text about a failed site takes its claim from here. */
-export interface Extent {
+export interface IncidentExtent {
   /** Services that have no endpoint up at the site. */
   readonly down: readonly string[]
   /** Services that have endpoints up there, but too few. The site may still serve them, such as behind a fence. */
@@ -14,7 +14,7 @@ export interface Extent {
 }
 
 /** The services of an ongoing incident that have not recovered. */
-export function presentExtent({ services }: Pick<IncidentBody, 'services'>): Extent {
+export function presentExtent({ services }: Pick<IncidentBody, 'services'>): IncidentExtent {
   const left = services.filter(({ now }) => now !== 'over')
   const extent = { down: [] as string[], partial: [] as string[] }
   const flapping: string[] = []
@@ -26,18 +26,18 @@ export function presentExtent({ services }: Pick<IncidentBody, 'services'>): Ext
   return { ...extent, ...findUnreliable(services), ...(flapping.length > 0 && { flapping }) }
 }
 
-function findUnreliable(services: IncidentBody['services']): Pick<Extent, 'unreliable'> {
+function findUnreliable(services: IncidentBody['services']): Pick<IncidentExtent, 'unreliable'> {
   const unreliable = new Set(services.flatMap(({ service, isUnreliable }) => (isUnreliable ? service : [])))
   return unreliable.size === 0 ? {} : { unreliable }
 }
 
 /** The services that failed at one time. */
-export interface Stage extends Extent {
+export interface IncidentStage extends IncidentExtent {
   readonly at: string
 }
 
 /** The start of an incident, and each time that it got worse, oldest first. The reason of the incident is that of the first. */
-export function stagesOf({ services, downAt }: IncidentBody): readonly [Stage, ...Stage[]] {
+export function stagesOf({ services, downAt }: IncidentBody): readonly [IncidentStage, ...IncidentStage[]] {
   const stages = new Map([[downAt, { at: downAt, down: [] as string[], partial: [] as string[] }]])
   const add = (at: string, state: 'down' | 'partial', service: string): void => {
     if (!stages.has(at)) stages.set(at, { at, down: [], partial: [] })
@@ -74,15 +74,15 @@ const VERBS = {
 } as const
 
 /** Formats what follows the name of a site: `is down for web, and has too few healthy endpoints for api`. */
-export function extentWords(
-  { down, partial, unreliable = new Set(), flapping = [] }: Extent,
+export function formatExtent(
+  { down, partial, unreliable = new Set(), flapping = [] }: IncidentExtent,
   verb: keyof typeof VERBS = 'is',
   list: (services: readonly string[]) => string = formatList,
 ): string {
   const extent = {
     down,
-    partial: partial.filter((one) => !unreliable.has(one)),
-    unreliable: partial.filter((one) => unreliable.has(one)),
+    partial: partial.filter((service) => !unreliable.has(service)),
+    unreliable: partial.filter((service) => unreliable.has(service)),
     flapping,
   }
   return (['down', 'partial', 'unreliable', 'flapping'] as const)
@@ -91,31 +91,31 @@ export function extentWords(
 }
 
 /** Formats a stage as `went down for web`, or as `went down` if the site is lost and all of it failed at once. */
-export function stageWords(stage: Stage, incident: IncidentBody, status: SiteFacts): string {
-  const isWhole = isLost(incident, status) && stage.down.length === incident.services.length
-  return isWhole ? VERBS.went.down : extentWords(stage, 'went')
+export function formatStage(stage: IncidentStage, incident: IncidentBody, status: SiteFacts): string {
+  const isWhole = isSiteLostIn(incident, status) && stage.down.length === incident.services.length
+  return isWhole ? VERBS.went.down : formatExtent(stage, 'went')
 }
 
 /** The part of a status that tells whether a site is lost. */
 export type SiteFacts = Pick<StatusBody, 'sites' | 'causes' | 'team'>
 
 /** Whether a site has endpoints, and all fail now. */
-export function isDown({ endpoints }: Pick<SiteBody, 'endpoints'>): boolean {
+export function isSiteDown({ endpoints }: Pick<SiteBody, 'endpoints'>): boolean {
   return endpoints.unknown !== endpoints.total && endpoints.failing === endpoints.total
 }
 
 /** Whether the incident is ongoing, and its site is down for all services. */
-export function isLost({ site, upAt }: IncidentBody, { sites, causes, team }: SiteFacts): boolean {
+export function isSiteLostIn({ site, upAt }: IncidentBody, { sites, causes, team }: SiteFacts): boolean {
   if (upAt !== null) return false
   if (causes.some(({ subject }) => subject === site)) return true
   // The status of a team counts only its own endpoints.
-  return team === undefined && sites.some((one) => one.name === site && isDown(one))
+  return team === undefined && sites.some((candidate) => candidate.name === site && isSiteDown(candidate))
 }
 
 /** Lost sites first, then those that are down for most services. Equal ones keep their order. */
 export function worstIncidentsFirst(incidents: readonly IncidentBody[], status: SiteFacts): readonly IncidentBody[] {
   return incidents
-    .map((incident) => ({ incident, lost: Number(isLost(incident, status)), ...presentExtent(incident) }))
+    .map((incident) => ({ incident, lost: Number(isSiteLostIn(incident, status)), ...presentExtent(incident) }))
     .sort((a, b) => b.lost - a.lost || b.down.length - a.down.length || b.partial.length - a.partial.length)
     .map(({ incident }) => incident)
 }

@@ -1,4 +1,4 @@
-import { incidentEnd, incidentText, largestMove } from './incident-text.ts'
+import { formatIncident, formatIncidentEnd, largestMove } from './incident-text.ts'
 import { incidentAt, movedTo } from './testing/incident.ts'
 
 const [web] = incidentAt().services
@@ -10,7 +10,7 @@ test.each([
   [web.weighted, '25 % of the client networks of web go to iad, sin'],
 ])('an incident says what its share is a share of', (weighted, words) => {
   const incident = incidentAt('fra', { services: [{ ...web, weighted }] })
-  expect(incidentText(incident)).toBe(`site fra is down for web: no answer in 2 s; ${words}`)
+  expect(formatIncident(incident)).toBe(`site fra is down for web: no answer in 2 s; ${words}`)
 })
 
 test('the service that loses most queries speaks for incidents, not the one that loses the largest share', () => {
@@ -23,17 +23,17 @@ test('the service that loses most queries speaks for incidents, not the one that
 
 test('an incident does not count clients that get no answer as rerouted', () => {
   const services = [{ ...web, ...movedTo([...moved, { to: null, share: 0.1 }]) }]
-  expect(incidentText(incidentAt('fra', { services }))).toMatch(/; 60 % of .* go to iad; 10 % of .* get no answer$/)
+  expect(formatIncident(incidentAt('fra', { services }))).toMatch(/; 60 % of .* go to iad; 10 % of .* get no answer$/)
 })
 
 test('an incident calls every site by its title if it is given titles', () => {
   const titleOf = (site) => ({ fra: 'Frankfurt', iad: 'Ashburn' })[site] ?? site
-  expect(incidentText(incidentAt(), titleOf)).toMatch(/^site Frankfurt is down for web: .* go to Ashburn, sin$/)
+  expect(formatIncident(incidentAt(), titleOf)).toMatch(/^site Frankfurt is down for web: .* go to Ashburn, sin$/)
 })
 
 test('the end of an incident calls only those services up that were seen up', () => {
   const services = [{ ...web, service: 'old', endedAs: 'removed' }, web, { ...web, service: 'api', endedAs: 'emptied' }]
-  expect(incidentEnd(incidentAt('fra', { services }))).toBe(
+  expect(formatIncidentEnd(incidentAt('fra', { services }))).toBe(
     'is up again for web, and has no endpoints left for api, and was removed from the configuration of old',
   )
 })

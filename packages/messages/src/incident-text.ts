@@ -1,26 +1,26 @@
 import type { IncidentBody } from '@windrose/api'
 import { formatFirst, formatRoughDuration, formatWholePercent } from '@windrose/text'
 import { movedShare } from './incident-course.ts'
-import { extentWords, presentExtent } from './incident-extent.ts'
+import { formatExtent, presentExtent } from './incident-extent.ts'
 import { WEIGHT_WORDS } from './traffic-words.ts'
 
 /**
  * Formats an incident as `site fra is down for web, api: timeout; 25 % of the recent queries of web go to iad, sin`, or says how it ended.
  * Sites have their names unless `titleOf` gives them others.
  */
-export function incidentText(incident: IncidentBody, titleOf: (site: string) => string = (site) => site): string {
+export function formatIncident(incident: IncidentBody, titleOf: (site: string) => string = (site) => site): string {
   const { reason, firstFailureAt, upAt } = incident
   const site = `${titleOf(incident.site)}${incident.isContradicted ? ' (contradicted by the majority)' : ''}`
   if (upAt !== null) {
-    return `site ${site} ${incidentEnd(incident)}, after ${formatRoughDuration(Date.parse(upAt) - Date.parse(firstFailureAt))}`
+    return `site ${site} ${formatIncidentEnd(incident)}, after ${formatRoughDuration(Date.parse(upAt) - Date.parse(firstFailureAt))}`
   }
-  const moves = ongoingServices(incident).flatMap((one) => {
-    const move = moveOf(one)
+  const moves = ongoingServices(incident).flatMap((hurt) => {
+    const move = moveOf(hurt)
     if (move === undefined) return []
     const answered = move.moved.filter(({ to }) => to !== null)
     const refused = move.moved.filter(({ to }) => to === null)
     const part = (some: typeof answered): string =>
-      `${formatWholePercent(movedShare(some))} of the ${WEIGHT_WORDS[move.by]} of ${one.service}`
+      `${formatWholePercent(movedShare(some))} of the ${WEIGHT_WORDS[move.by]} of ${hurt.service}`
     return [
       ...(answered.length === 0
         ? []
@@ -28,7 +28,7 @@ export function incidentText(incident: IncidentBody, titleOf: (site: string) => 
       ...(refused.length === 0 ? [] : [`${part(refused)} get no answer`]),
     ]
   })
-  return `site ${site} ${extentWords(presentExtent(incident), 'is', listNames)}: ${[reason, ...moves.slice(0, MOVES)].join('; ')}`
+  return `site ${site} ${formatExtent(presentExtent(incident), 'is', listNames)}: ${[reason, ...moves.slice(0, MOVES)].join('; ')}`
 }
 
 /** The services of an incident, without those that have recovered before the others. */
@@ -37,7 +37,7 @@ export function ongoingServices({ services }: Pick<IncidentBody, 'services'>): I
 }
 
 /** How an incident ended for each service: `is up again for web, and has no endpoints left for api`. */
-export function incidentEnd({ services, isEndUnknown }: IncidentBody): string {
+export function formatIncidentEnd({ services, isEndUnknown }: IncidentBody): string {
   if (isEndUnknown) return 'was still down at the end of the record'
   const parts = Object.entries(ENDS).flatMap(([end, words]) => {
     const some = services.filter(({ endedAs = 'up' }) => endedAs === end)

@@ -4,42 +4,47 @@
  * Read `headline.ts` first: it is the first line of `windrose status`.
  */
 
-export { availabilityWords, estimateWords, figuresWords, secondsWords } from './availability-words.ts'
-export { clock, hourMinute, rangeWords } from './clock.ts'
-export { connectedClientsIn, connectedClientsWords } from './connected-clients.ts'
+export {
+  formatAvailability,
+  formatAvailabilityFigures,
+  formatEstimateNote,
+  formatTimeLost,
+} from './availability-words.ts'
+export { formatClock, formatClockRange, formatHourMinute } from './clock.ts'
+export { connectedClientsIn, formatConnectedClients } from './connected-clients.ts'
 export { nameCountry } from './countries.ts'
 export { departuresOf } from './departures.ts'
 export { drainedName, drainHeadline, findOverfilled } from './drain-headline.ts'
-export { answersOf, explainHeadline, lastDecided, sitesOf, stateOf } from './explain-headline.ts'
+export { answersOf, decidedSiteState, decidedSites, explainHeadline, lastDecided } from './explain-headline.ts'
 export type { Headline } from './headline.ts'
 export { statusHeadline, strandedBy } from './headline.ts'
-export { errorsOf, movedShare, outagesOf, reroutedWords } from './incident-course.ts'
+export { errorsOf, formatRerouted, movedShare, outagesOf } from './incident-course.ts'
 export type { SiteFacts } from './incident-extent.ts'
 export {
-  extentWords,
-  isDown,
-  isLost,
+  formatExtent,
+  formatStage,
+  isSiteDown,
+  isSiteLostIn,
   presentExtent,
   stagesOf,
-  stageWords,
   worstIncidentsFirst,
 } from './incident-extent.ts'
-export { incidentEnd, incidentText, largestMove, ongoingServices } from './incident-text.ts'
-export { learntText, routeText, splitLinks } from './map-words.ts'
+export { formatIncident, formatIncidentEnd, largestMove, ongoingServices } from './incident-text.ts'
+export { formatLearntEntry, formatRoute, splitLinks } from './map-words.ts'
 export { isClientCode, withCountry } from './read-client.ts'
 export { reportSummary } from './report-summary.ts'
 export type { ReportTable } from './report-tables.ts'
 export { reportTables } from './report-tables.ts'
 export {
-  actionWords,
   countAlive,
-  drainedWords,
   failingNotes,
-  listLosses,
+  formatAction,
+  formatDrained,
+  formatLosses,
+  formatPassiveCount,
+  formatResolved,
   nextLosses,
-  passiveWords,
   repeatsIncident,
-  resolvedWords,
   rolloutOutcome,
   shownCounts,
   shownNotes,
@@ -48,5 +53,12 @@ export {
   titlesOf,
   UNCONFIRMED,
 } from './status-words.ts'
-export { queryRate, trafficGaps, trafficWords, WEIGHT_HEADINGS, WEIGHT_NOTES, WEIGHT_WORDS } from './traffic-words.ts'
+export {
+  formatQueryRate,
+  formatTrafficSummary,
+  trafficGaps,
+  WEIGHT_HEADINGS,
+  WEIGHT_NOTES,
+  WEIGHT_WORDS,
+} from './traffic-words.ts'
 export { describeUnconfirmed } from './unconfirmed.ts'

@@ -8,12 +8,18 @@ export function splitLinks(text: string): readonly { readonly text: string; read
 type ClientClass = NonNullable<ExplainedDecisionBody['clientClass']>
 
 /** Formats a route along cables: `10,012 km via Tokyo and Los Angeles`. */
-export function routeText({ km, via }: NonNullable<ClientClass['routes']>[number]): string {
+export function formatRoute({ km, via }: NonNullable<ClientClass['routes']>[number]): string {
   const hubs = formatList(via, via.length)
   return `${km.toLocaleString('en-US')} km${hubs === '' ? '' : ` via ${hubs}`}`
 }
 
 /** Formats an entry of the learnt map: `AS4134 in CN: fnc is 78 ms faster than sin, by 212 networks`. */
-export function learntText({ group, site, nearest, fasterMs, votes }: NonNullable<ClientClass['learnt']>): string {
+export function formatLearntEntry({
+  group,
+  site,
+  nearest,
+  fasterMs,
+  votes,
+}: NonNullable<ClientClass['learnt']>): string {
   return `${group.replace(/^(AS\d+)\//, '$1 in ')}: ${site} is ${fasterMs} ms faster than ${nearest}, by ${votes} networks`
 }

@@ -1,7 +1,7 @@
 import type { IncidentReportBody } from '@windrose/api'
 import { formatCount, formatList, formatNumber } from '@windrose/text'
-import { failoverTime, type Lasted, lastedWords, timeBetween } from './bounds.ts'
-import { clock } from './clock.ts'
+import { type DurationBounds, failoverTime, formatDurationBounds, timeBetween } from './bounds.ts'
+import { formatClock } from './clock.ts'
 
 /** The answer to "who was affected, and for how long?", in sentences whose number does not grow with the services. */
 export interface ReportSummary {
@@ -17,7 +17,7 @@ export function reportSummary(report: IncidentReportBody): ReportSummary {
   const { title, services, downAt, upAt, reason } = report
   const isOngoing = services.some(({ outages }) => outages.some(({ ended }) => ended === null))
   const open = isOngoing ? 'The incident is ongoing.' : 'No server has recorded an end.'
-  const end = upAt === null ? open : `The incident ended at ${clock(upAt, Date.parse(downAt))}.`
+  const end = upAt === null ? open : `The incident ended at ${formatClock(upAt, Date.parse(downAt))}.`
   return {
     heading: `Site ${title} failed for ${nameServices(services)}, detected on ${downAt.slice(0, 10)} at ${downAt.slice(11, 19)} UTC.`,
     effects: [...unserved(report), ...rerouted(report), ...answered(report), `First error: ${reason}. ${end}`],
@@ -26,7 +26,7 @@ export function reportSummary(report: IncidentReportBody): ReportSummary {
 }
 
 /** Formats a count that is an estimate, with two significant digits. */
-export function roughCount(count: number): string {
+export function formatRoughCount(count: number): string {
   return formatNumber(Number(count.toPrecision(2)))
 }
 
@@ -38,15 +38,15 @@ function nameServices(services: IncidentReportBody['services']): string {
     : formatList(services.map(({ service }) => service))
 }
 
-function longestFirst(a: Lasted, b: Lasted): number {
+function longestFirst(a: DurationBounds, b: DurationBounds): number {
   return b.most - a.most || b.least - a.least
 }
 
 function unserved({ services, now }: IncidentReportBody): readonly string[] {
   const groups = services.flatMap(({ unserved: all, periodsLeftOut }) =>
     [...new Set(all.map(({ clients }) => clients))].map((clients) => {
-      const periods = all.filter((one) => one.clients === clients)
-      const sum = (bound: keyof Lasted): number =>
+      const periods = all.filter((period) => period.clients === clients)
+      const sum = (bound: keyof DurationBounds): number =>
         periods.reduce((total, { began, ended }) => total + timeBetween(began, ended ?? now)[bound], 0)
       return { clients, periods, least: sum('least'), most: periodsLeftOut > 0 ? Infinity : sum('most') }
     }),
@@ -62,7 +62,7 @@ function unserved({ services, now }: IncidentReportBody): readonly string[] {
     .map(({ clients, periods, ...lasted }) => {
       const times = periods.length > 1 ? `, in ${periods.length} periods` : ''
       const still = periods.some(({ ended }) => ended === null) ? ', and still have none' : ''
-      return `Clients of ${clients} had no healthy address for ${lastedWords(lasted)}${times}${still}.`
+      return `Clients of ${clients} had no healthy address for ${formatDurationBounds(lasted)}${times}${still}.`
     })
   const more = groups.length - NAMED
   return more > 0 ? [...lines, `${formatCount(more, 'more group')} of clients had no healthy address.`] : lines
@@ -70,7 +70,7 @@ function unserved({ services, now }: IncidentReportBody): readonly string[] {
 
 function rerouted({ services }: IncidentReportBody): readonly string[] {
   // Where the site was only a standby, no answer named it and no client moved.
-  const used = services.filter((one) => one.answers !== 0 || one.moved?.moved.length !== 0)
+  const used = services.filter((service) => service.answers !== 0 || service.moved?.moved.length !== 0)
   const moved = used.filter(({ outages }) => outages.some(({ left }) => left !== null))
   const failovers = moved
     .flatMap(({ service, outages }) =>
@@ -83,9 +83,9 @@ function rerouted({ services }: IncidentReportBody): readonly string[] {
   const slowest = failovers[0]!
   const quickest = failovers.at(-1)!
   const took =
-    lastedWords(slowest) === lastedWords(quickest)
-      ? lastedWords(slowest)
-      : `${lastedWords(slowest)} at worst (${slowest.service}), and ${lastedWords(quickest)} at best (${quickest.service})`
+    formatDurationBounds(slowest) === formatDurationBounds(quickest)
+      ? formatDurationBounds(slowest)
+      : `${formatDurationBounds(slowest)} at worst (${slowest.service}), and ${formatDurationBounds(quickest)} at best (${quickest.service})`
   const again = services.filter(({ outages }) => outages.length > 1)
   return [
     `DNS failed over for ${nameServices(moved)}. New connections of rerouted clients could fail for ${took}.`,
@@ -100,7 +100,7 @@ function answered({ services, servers }: IncidentReportBody): readonly string[] 
   const isWhole = knowsStarts && counts.length === services.length && servers.every(({ record }) => record === 'whole')
   const total = counts.reduce((sum, count) => sum + count, 0)
   return [
-    `Answers that named the failed site: ${total === 0 ? 'none' : `about ${roughCount(total)}`}${isWhole ? '' : ', but some counts are missing'}.`,
+    `Answers that named the failed site: ${total === 0 ? 'none' : `about ${formatRoughCount(total)}`}${isWhole ? '' : ', but some counts are missing'}.`,
   ]
 }
 

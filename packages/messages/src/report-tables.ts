@@ -1,9 +1,9 @@
 import type { DestinationsBody, IncidentReportBody } from '@windrose/api'
 import { formatCount, formatFirst, formatPercent } from '@windrose/text'
-import { estimateWords, secondsWords } from './availability-words.ts'
-import { boundsWords, failoverTime, lastedWords, timeBetween } from './bounds.ts'
-import { clock } from './clock.ts'
-import { roughCount } from './report-summary.ts'
+import { formatEstimateNote, formatTimeLost } from './availability-words.ts'
+import { failoverTime, formatDurationBounds, formatTimeBounds, timeBetween } from './bounds.ts'
+import { formatClock } from './clock.ts'
+import { formatRoughCount } from './report-summary.ts'
 
 /** A part of the report of an incident. All its texts are plain, and may come from users. */
 export interface ReportTable {
@@ -38,14 +38,14 @@ export function reportTables(report: IncidentReportBody): readonly ReportTable[]
     {
       title: 'Actions',
       headings: ['Time', 'By', 'Action'],
-      rows: actions.map(({ at, by, text }) => [clock(at, day), by, text]),
+      rows: actions.map(({ at, by, text }) => [formatClock(at, day), by, text]),
       notes: actions.length === 0 ? ['No action is recorded.'] : [],
     },
     {
       title: 'Pages',
       headings: ['Time', 'Server', 'Receiver', 'Result', 'Message'],
       rows: pages.map(({ at, server, receiver, error, text }) => {
-        return [clock(at, day), server, receiver, error === null ? 'delivered' : `failed: ${error}`, text]
+        return [formatClock(at, day), server, receiver, error === null ? 'delivered' : `failed: ${error}`, text]
       }),
       notes: pages.some(({ error }) => error === null) ? [] : ['No server has recorded a delivered page.'],
     },
@@ -58,9 +58,9 @@ function unservedTable({ services, now }: IncidentReportBody, day: number): read
   const wereCached = periods.some(({ cachesExpireAt }) => cachesExpireAt !== undefined)
   const rows = periods.map(({ clients, began, ended, cachesExpireAt = null }) => [
     clients,
-    lastedWords(timeBetween(began, ended ?? now)),
-    boundsWords(began, day),
-    ended === null ? 'not yet' : boundsWords(ended, day),
+    formatDurationBounds(timeBetween(began, ended ?? now)),
+    formatTimeBounds(began, day),
+    ended === null ? 'not yet' : formatTimeBounds(ended, day),
     ...(wereCached ? [expiryWords(cachesExpireAt, day, now)] : []),
   ])
   const headings = ['Clients of', 'For', 'Began', 'Ended', ...(wereCached ? ['Caches expired'] : [])]
@@ -75,11 +75,11 @@ function destinationsTable({ services }: IncidentReportBody, day: number): reado
   const rows = services.flatMap(({ service, destinations = [] }) =>
     destinations.length < 2
       ? []
-      : destinations.map((one) => [
+      : destinations.map((period) => [
           service,
-          clock(one.from, day),
-          one.to === null ? 'now' : clock(one.to, day),
-          movedWords(one),
+          formatClock(period.from, day),
+          period.to === null ? 'now' : formatClock(period.to, day),
+          movedWords(period),
         ]),
   )
   const hasGap = services.some(({ destinations: all = [] }) =>
@@ -96,14 +96,18 @@ function destinationsTable({ services }: IncidentReportBody, day: number): reado
 function lostTable({ services, estimatedBy }: IncidentReportBody): readonly ReportTable[] {
   if (estimatedBy === undefined || services.every(({ lostSeconds }) => lostSeconds === null)) return []
   const hasLastResort = services.some(({ lastResortSeconds }) => lastResortSeconds)
-  const cellOf = (seconds: number | null = null): string => (seconds === null ? 'no data' : secondsWords(seconds))
+  const cellOf = (seconds: number | null = null): string => (seconds === null ? 'no data' : formatTimeLost(seconds))
   const rows = [...services]
     .sort((a, b) => (b.lostSeconds ?? -1) - (a.lostSeconds ?? -1))
-    .map((one) => [one.service, cellOf(one.lostSeconds), ...(hasLastResort ? [cellOf(one.lastResortSeconds)] : [])])
+    .map((service) => [
+      service.service,
+      cellOf(service.lostSeconds),
+      ...(hasLastResort ? [cellOf(service.lastResortSeconds)] : []),
+    ])
   const notes = [
     'Time lost: the share of requests that failed, times its duration.',
     ...(hasLastResort ? ['Last resort: the same for the requests that the service of on_all_down served.'] : []),
-    estimateWords({ estimatedBy }),
+    formatEstimateNote({ estimatedBy }),
   ]
   const headings = ['Service', 'Time lost', ...(hasLastResort ? ['Last resort'] : [])]
   return [{ title: 'Availability', headings, rows, notes }]
@@ -131,7 +135,7 @@ function serviceRows(
   now: string,
 ): string[][] {
   const estimates = [
-    answers === null ? 'unknown' : answers === 0 ? '0' : `~${roughCount(answers)}`,
+    answers === null ? 'unknown' : answers === 0 ? '0' : `~${formatRoughCount(answers)}`,
     destinations.length > 1 ? 'changed: see below' : movedWords(destinations[0] ?? moved),
   ]
   if (outages.length === 0) return [[service, ...Array<string>(5).fill('unknown'), ...estimates]]
@@ -139,18 +143,18 @@ function serviceRows(
     const how = endedAs !== undefined && i === outages.length - 1 ? `no: ${ENDS[endedAs]} ` : ''
     return [
       isPartial ? `${service} (partly up)` : service,
-      began.earliest === null ? 'unknown' : clock(began.earliest, day),
-      left === null ? 'no better site' : boundsWords(left, day),
+      began.earliest === null ? 'unknown' : formatClock(began.earliest, day),
+      left === null ? 'no better site' : formatTimeBounds(left, day),
       expiryWords(expiry, day, now),
-      expiry === null ? '-' : lastedWords(failoverTime({ began, ended }, expiry)),
-      ended === null ? 'not yet' : `${how}${boundsWords(ended, day)}`,
+      expiry === null ? '-' : formatDurationBounds(failoverTime({ began, ended }, expiry)),
+      ended === null ? 'not yet' : `${how}${formatTimeBounds(ended, day)}`,
       ...(i === 0 ? estimates : ['', '']),
     ]
   })
 }
 
 function expiryWords(expiry: string | null, day: number, now: string): string {
-  return expiry === null ? '-' : `${expiry > now ? 'due ' : ''}${clock(expiry, day)}`
+  return expiry === null ? '-' : `${expiry > now ? 'due ' : ''}${formatClock(expiry, day)}`
 }
 
 function movedWords(move: Pick<DestinationsBody, 'by' | 'moved'> | null): string {

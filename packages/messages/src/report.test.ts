@@ -1,4 +1,4 @@
-import { boundsWords, lastedWords, timeBetween } from './bounds.ts'
+import { formatDurationBounds, formatTimeBounds, timeBetween } from './bounds.ts'
 import { reportSummary } from './report-summary.ts'
 import { reportTables } from './report-tables.ts'
 import { second } from './testing/incident.ts'
@@ -37,12 +37,12 @@ test.each([
   [within(-86_400, null), 'after 12-16 11:12:00', 'up to 24 h 10 s'],
   [within(null, null), 'unknown', 'an unknown time'],
 ])('the bounds %j read "%s", and the time from them to 11:12:10 is %s', (bounds, time, duration) => {
-  expect(boundsWords(bounds, Date.parse(second(0)))).toBe(time)
-  expect(lastedWords(timeBetween(bounds, second(10)))).toBe(duration)
+  expect(formatTimeBounds(bounds, Date.parse(second(0)))).toBe(time)
+  expect(formatDurationBounds(timeBetween(bounds, second(10)))).toBe(duration)
 })
 
 test('the bounds of a duration are rounded outwards', () => {
-  expect(lastedWords({ least: 1900, most: 2100 })).toBe('1 s to 3 s')
+  expect(formatDurationBounds({ least: 1900, most: 2100 })).toBe('1 s to 3 s')
 })
 
 test('the times without an address add up, and have no upper bound if some are left out', () => {

@@ -1,9 +1,9 @@
 import type { EndpointBody, OverrideBody, RolloutBody, SiteBody, StatusBody } from '@windrose/api'
 import { formatList, formatNumber, formatWholePercent, parsePoolId } from '@windrose/text'
-import { isDown } from './incident-extent.ts'
+import { isSiteDown } from './incident-extent.ts'
 
 /** The action of an override with its share: `down`, `drain`, `25 % drain`, `drill`. */
-export function actionWords({ action, share, drill }: Pick<OverrideBody, 'action' | 'share' | 'drill'>): string {
+export function formatAction({ action, share, drill }: Pick<OverrideBody, 'action' | 'share' | 'drill'>): string {
   if (drill === true) return 'drill'
   return share === undefined ? action : `${formatWholePercent(share)} ${action}`
 }
@@ -14,7 +14,7 @@ export function targetName(target: string): string {
 }
 
 /** Formats a drain as `drained`, or as `drained for 25 % of its clients`. */
-export function drainedWords({ share }: Pick<OverrideBody, 'share'>): string {
+export function formatDrained({ share }: Pick<OverrideBody, 'share'>): string {
   return share === undefined ? 'drained' : `drained for ${formatWholePercent(share)} of its clients`
 }
 
@@ -40,7 +40,7 @@ export function countAlive({ up, passive = 0 }: Pick<SiteBody['endpoints'], 'up'
 }
 
 /** Formats `, 2 passive`, to follow a number of endpoints that are up. Empty if none is passive. */
-export function passiveWords({ passive = 0 }: Pick<SiteBody['endpoints'], 'passive'>): string {
+export function formatPassiveCount({ passive = 0 }: Pick<SiteBody['endpoints'], 'passive'>): string {
   return passive === 0 ? '' : `, ${formatNumber(passive)} passive`
 }
 
@@ -63,13 +63,13 @@ export function rolloutOutcome({ kind, phase, aborted, first }: RolloutBody): st
 }
 
 /** Formats things that may be lost: `a`, `a or b`, `a, b or c`. With more than eight, the rest are counted. */
-export function listLosses(lost: readonly string[]): string {
+export function formatLosses(lost: readonly string[]): string {
   return formatList(lost, 8, 'or')
 }
 
 /** The losses that can still happen: a site that is lost cannot be lost again. */
 export function nextLosses({ losses, sites, causes }: StatusBody): StatusBody['losses'] {
-  const lost = new Set([...causes.map(({ subject }) => subject), ...sites.filter(isDown).map(({ name }) => name)])
+  const lost = new Set([...causes.map(({ subject }) => subject), ...sites.filter(isSiteDown).map(({ name }) => name)])
   return losses.filter(({ of }) => !lost.has(of))
 }
 
@@ -77,7 +77,7 @@ export function nextLosses({ losses, sites, causes }: StatusBody): StatusBody['l
 export const UNCONFIRMED = ', and their recovery is not confirmed yet'
 
 /** The last message of a problem, for the event of its end. */
-export function resolvedWords(message: string): string {
+export function formatResolved(message: string): string {
   return message.replace(UNCONFIRMED, '')
 }
 

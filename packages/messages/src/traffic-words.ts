@@ -2,12 +2,12 @@ import type { TrafficBody, Weight } from '@windrose/api'
 import { formatCount, formatNumber } from '@windrose/text'
 
 /** Formats queries a second: `0.25`, `12.5`, `4,010`. */
-export function queryRate(rate: number): string {
+export function formatQueryRate(rate: number): string {
   return rate >= 100 ? formatNumber(rate) : String(Number(rate.toPrecision(rate >= 10 ? 3 : 2)))
 }
 
 /** Sums up the traffic: `1,204 queries in the last hour, on 3 servers`. */
-export function trafficWords({ queries, span, servers }: TrafficBody): string {
+export function formatTrafficSummary({ queries, span, servers }: TrafficBody): string {
   if (queries === 0) return `No queries in the last ${span}`
   const words = queries === 1 ? 'query' : 'queries'
   return `${formatNumber(queries)} ${words} in the last ${span}, on ${formatCount(servers.length, 'server')}`

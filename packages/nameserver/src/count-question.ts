@@ -2,13 +2,13 @@ import { Found, type Lookup, zoneCount } from '@windrose/zone'
 import { Counter, TYPE_CELLS } from './counters.ts'
 import type { Exchange } from './exchange.ts'
 import type { Snapshot } from './snapshot.ts'
-import type { Client } from './steered/identify-client.ts'
+import type { SteeredClient } from './steered/identify-client.ts'
 
 /** The parts of a Runtime that counting uses. */
-interface Counting {
+interface QuestionCounters {
   readonly snapshot: Snapshot
   readonly found: Lookup
-  readonly client: Client
+  readonly client: SteeredClient
   readonly counters: Float64Array
   readonly questions: Float64Array
 }
@@ -19,17 +19,17 @@ export function countQuestionCells({ services, zones }: Pick<Snapshot, 'services
 }
 
 /** Counts the type of the question. */
-export function countType({ query }: Exchange, { counters }: Counting): void {
+export function countType({ query }: Exchange, { counters }: QuestionCounters): void {
   counters[Counter.types + (query.qtype < TYPE_CELLS ? query.qtype : 0)]!++
 }
 
 /** Counts the zone of the name that was just looked up. */
-export function countZone({ snapshot, found, questions }: Counting): void {
+export function countZone({ snapshot, found, questions }: QuestionCounters): void {
   if (found.kind !== Found.outside) questions[snapshot.services.length + found.zone]!++
 }
 
 /** Counts the service that has just steered, unless the query was led to it by another one. */
-export function countService({ reply }: Exchange, { client, questions }: Counting, service: number): void {
+export function countService({ reply }: Exchange, { client, questions }: QuestionCounters, service: number): void {
   if (reply.service >= 0) return
   reply.service = service
   reply.clientClass = client.clientClass

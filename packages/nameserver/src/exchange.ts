@@ -21,7 +21,7 @@ export class Exchange {
   outView: DataView
   /** The source address: the first 4 octets for IPv4, all 16 for IPv6. */
   readonly source: Uint8Array = new Uint8Array(16)
-  readonly #sourceView: DataView = viewOf(this.source)
+  readonly #sourceView: DataView = dataViewOf(this.source)
   family: 4 | 6 = 4
   /** Whether the query came over TCP. A response may then have up to 65,535 octets. */
   tcp = false
@@ -34,15 +34,15 @@ export class Exchange {
 
   constructor(packet: Uint8Array, out: Uint8Array) {
     this.packet = packet
-    this.packetView = viewOf(packet)
+    this.packetView = dataViewOf(packet)
     this.out = out
-    this.outView = viewOf(out)
+    this.outView = dataViewOf(out)
   }
 
   /** Takes a packet that fills the whole array. */
   take(packet: Uint8Array): void {
     this.packet = packet
-    this.packetView = viewOf(packet)
+    this.packetView = dataViewOf(packet)
     this.length = packet.length
   }
 
@@ -78,7 +78,7 @@ export function isAtItsAddress({ isConnected, query }: Exchange): boolean {
 }
 
 /** An array's octets as a view. */
-export function viewOf(octets: Uint8Array): DataView {
+export function dataViewOf(octets: Uint8Array): DataView {
   return new DataView(octets.buffer, octets.byteOffset, octets.byteLength)
 }
 

@@ -17,7 +17,7 @@ export {
   type ZoneSigner,
 } from './dnssec/signing.ts'
 export { signaturesLength } from './dnssec/write-proof.ts'
-export { Exchange, viewOf } from './exchange.ts'
+export { dataViewOf, Exchange } from './exchange.ts'
 export { type ComposedQuestion, composeQuestion, DryRun, type LikelyAnswer, type Steering } from './explain/dry-run.ts'
 export { type ExplainedQuestion, type Explanation, explain } from './explain/explain.ts'
 export type { ClientPick, ExplainedDecision, ExplainedHint, ExplainedName } from './explain/journal.ts'

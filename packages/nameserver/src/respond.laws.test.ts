@@ -3,7 +3,7 @@ import { containsAddress, formatAddress, maskAddress, type Prefix, readPrefix } 
 import { createLookup, Found, lookup, openZones, QnameScan, scanQname } from '@windrose/zone'
 import fc from 'fast-check'
 import type { Answer } from './answer.ts'
-import { viewOf } from './exchange.ts'
+import { dataViewOf } from './exchange.ts'
 import { respond } from './respond.ts'
 import { negativeAnswer, rrsetAnswer } from './static/static-answer.ts'
 import { composeQuery, exchangeOf, type Fixture, parse, type QueryParts, scope } from './testing/fixture.ts'
@@ -68,7 +68,7 @@ describe('for any zones, services, clients and questions', () => {
           const room = new Uint8Array(4096).fill(0xee)
           room.set(query)
           const exchange = exchangeOf(query, { ...parts, tcp: false })
-          exchange.takeInPlace(room, viewOf(room), query.length)
+          exchange.takeInPlace(room, dataViewOf(room), query.length)
           // Each runtime makes its own draws, and all draws are 0.
           expect(room.slice(0, respond(exchange, fixture.runtime))).toEqual(apart)
         }
@@ -115,7 +115,7 @@ describe('for any zones, services, clients and questions', () => {
           expect(message).toMatchObject({ rcode: answer.rcode, aa: answer.authoritative, tc: false })
           // The addresses of the steered hosts of MX and SRV records are in no zone.
           const additionals = message.additionals.filter(
-            (one) => !/^(a\.)?steered\.example\.org\. /i.test(formatRr(one)),
+            (record) => !/^(a\.)?steered\.example\.org\. /i.test(formatRr(record)),
           )
           expect(sections({ ...message, additionals })).toEqual(
             [answer.answers, answer.authorities, [...answer.glue, ...answer.additionals]].map(folded),

@@ -1,5 +1,5 @@
 import { type Name, Writer } from '@windrose/dns'
-import { Blocks, createLookup, type Lookup, openZones, QnameScan, type Zones } from '@windrose/zone'
+import { BlockViews, createLookup, type Lookup, openZones, QnameScan, type Zones } from '@windrose/zone'
 import { countQuestionCells } from './count-question.ts'
 import { COUNTER_CELLS } from './counters.ts'
 import { Proof } from './dnssec/proof.ts'
@@ -13,7 +13,7 @@ import type { CheckTsig } from './protection/tsig.ts'
 import type { Snapshot } from './snapshot.ts'
 import type { BodyImage } from './static/body-image.ts'
 import { AnswerCache } from './steered/answer-cache.ts'
-import { Client } from './steered/identify-client.ts'
+import { SteeredClient } from './steered/identify-client.ts'
 import { countLoadCells } from './steered/load-cells.ts'
 import { AnswerPart } from './wire/answer-part.ts'
 import { Slice } from './wire/slice.ts'
@@ -45,7 +45,7 @@ export class Runtime {
   readonly checkTsig: CheckTsig | undefined
   readonly relay: Relay | undefined
   readonly found: Lookup = createLookup()
-  readonly client: Client = new Client()
+  readonly client: SteeredClient = new SteeredClient()
   readonly part: AnswerPart = new AnswerPart()
   /** The octets to copy next. */
   readonly slice: Slice = new Slice()
@@ -62,7 +62,7 @@ export class Runtime {
   #signer: Signer | undefined
   #zones: Zones
   #snapshot: Snapshot
-  #bodies: Blocks
+  #bodies: BlockViews
   #cache: AnswerCache
   #load: Float64Array
   #questions: Float64Array
@@ -76,7 +76,7 @@ export class Runtime {
     this.checkTsig = ambient.checkTsig
     this.relay = ambient.relay
     this.#snapshot = snapshot
-    this.#bodies = new Blocks(snapshot.bodies)
+    this.#bodies = new BlockViews(snapshot.bodies)
     this.#cache = new AnswerCache(snapshot)
     this.#load = load ?? loadOf(snapshot)
     this.#questions = questions ?? new Float64Array(countQuestionCells(snapshot))
@@ -95,7 +95,7 @@ export class Runtime {
   }
 
   /** The bodies of all zones. */
-  get zoneBodies(): Blocks {
+  get zoneBodies(): BlockViews {
     return this.#bodies
   }
 
@@ -132,7 +132,7 @@ export class Runtime {
   take(snapshot: Snapshot, load?: Float64Array, questions?: Float64Array): void {
     if (snapshot.signing !== this.#snapshot.signing) this.#signer = this.#signerFor(snapshot)
     this.#signer?.denials.clear()
-    if (snapshot.bodies !== this.#snapshot.bodies) this.#bodies = new Blocks(snapshot.bodies)
+    if (snapshot.bodies !== this.#snapshot.bodies) this.#bodies = new BlockViews(snapshot.bodies)
     this.#snapshot = snapshot
     this.#zones = openZones(snapshot.zones)
     this.prefetchState.isNeeded = outgrowsCaches(snapshot)

@@ -16,7 +16,7 @@ import { Counter } from './counters.ts'
 import { dnssecRecordsFor, mergeProofs, signatureAnswer, signedAdditionals } from './dnssec/dnssec-records.ts'
 import { measureProof } from './dnssec/write-proof.ts'
 import type { Exchange } from './exchange.ts'
-import { isServed } from './is-served.ts'
+import { isInServedZone } from './is-served.ts'
 import { challengeRecords } from './records/challenge-records.ts'
 import { hintedRecords, isHinted } from './records/hinted-records.ts'
 import { hasSteeredHosts, hostsAnswer } from './records/hosts-answer.ts'
@@ -34,7 +34,7 @@ import {
 import type { Runtime } from './runtime.ts'
 import { poolAliasKey, type Snapshot } from './snapshot.ts'
 import { BodyHalf, bodyHalf, negativeBody } from './static/body-image.ts'
-import { answered, anyRecord, negativeAnswer, rrsetAnswer } from './static/static-answer.ts'
+import { anyRecord, createAnswer, negativeAnswer, rrsetAnswer } from './static/static-answer.ts'
 import { ACME_SERVICE, WHOAMI_SERVICE } from './steered/built-in-services.ts'
 import { Entry, EntryFlag, Variant, VariantKind } from './steered/cache-words.ts'
 import { countLoad } from './steered/count-load.ts'
@@ -205,8 +205,8 @@ function visitRrset(exchange: Exchange, runtime: Runtime, owner?: Name): void {
     part.body = found.rrset
   } else {
     const name = owner ?? qnameOf(exchange)
-    if (found.rrset < 0) part.answer = answered({ answers: [anyRecord(name)] })
-    else if (isHinted(runtime, qtype)) part.answer = answered({ answers: hintedRecords(exchange, runtime, name) })
+    if (found.rrset < 0) part.answer = createAnswer({ answers: [anyRecord(name)] })
+    else if (isHinted(runtime, qtype)) part.answer = createAnswer({ answers: hintedRecords(exchange, runtime, name) })
     else part.answer = hostsAnswer(exchange, runtime, name)
   }
 }
@@ -220,11 +220,11 @@ function visitDname(exchange: Exchange, { found, part }: Runtime, owner: Name): 
   // The slice includes one octet more, in the position of the root octet: concatNames replaces it with the target.
   const target = concatNames(owner.slice(0, owner.length - found.encloserLength + 1), dname.rdata)
   if (target === undefined) {
-    part.answer = answered({ rcode: Rcode.YXDOMAIN, answers: [dname] })
+    part.answer = createAnswer({ rcode: Rcode.YXDOMAIN, answers: [dname] })
     return
   }
   const cname: Rr = { owner, rtype: Rtype.CNAME, rclass: Rclass.IN, ttl: dname.ttl, rdata: target }
-  part.answer = answered({ answers: [dname, cname] })
+  part.answer = createAnswer({ answers: [dname, cname] })
   part.leadsOn = !isAnsweredByCname(exchange)
 }
 
@@ -236,7 +236,7 @@ function visitSteered(exchange: Exchange, runtime: Runtime, owner?: Name): void 
   if (service >= ACME_SERVICE) {
     const recordsOf = service === WHOAMI_SERVICE ? whoamiRecords : challengeRecords
     const answers = recordsOf(exchange, runtime, owner ?? qnameOf(exchange))
-    if (answers.length > 0) part.answer = answered({ answers })
+    if (answers.length > 0) part.answer = createAnswer({ answers })
     else deny(exchange, runtime, 0)
     return
   }
@@ -265,7 +265,7 @@ function visitSteered(exchange: Exchange, runtime: Runtime, owner?: Name): void 
     part.variant = variant
     part.mayShorten = (flags & EntryFlag.mayShorten) !== 0
   } else if (qtype === Rtype.ANY) {
-    part.answer = answered({ answers: [anyRecord(owner ?? qnameOf(exchange), entries[entry + Entry.ttl]!)] })
+    part.answer = createAnswer({ answers: [anyRecord(owner ?? qnameOf(exchange), entries[entry + Entry.ttl]!)] })
   } else deny(exchange, runtime, entries[entry + Entry.ttl]!)
 }
 
@@ -317,7 +317,7 @@ function followChain(exchange: Exchange, runtime: Runtime, qname: Name): Answer 
     else dnames.clear()
     owner = chain.at(-1)!.rdata
     // A loop is answered with the records found so far, as other name servers do. The resolver detects the loop.
-    const partly = answered({ answers: [...chain, ...signatures], authorities: proofs })
+    const partly = createAnswer({ answers: [...chain, ...signatures], authorities: proofs })
     if (seen.size === CHAIN_MAX || seen.has(nameKey(owner))) return partly
     scanName(owner, chainName)
     find(exchange, runtime, chainName, owner)
@@ -336,8 +336,8 @@ function dnameKey({ zone, rrset }: Lookup): string {
   return `${zone} ${rrset}`
 }
 
-function isSameDname(one: Rr, other: Rr): boolean {
-  return one.rtype === Rtype.DNAME && other.rtype === Rtype.DNAME && equalNames(one.owner, other.owner)
+function isSameDname(a: Rr, b: Rr): boolean {
+  return a.rtype === Rtype.DNAME && b.rtype === Rtype.DNAME && equalNames(a.owner, b.owner)
 }
 
 /** What a name adds to the answer, as a value. */
@@ -348,9 +348,9 @@ function answerOf({ snapshot, found, cache, part, load }: Runtime, owner: Name):
   if (variant > 0) {
     const answers = variantRecords(cache, variant, owner)
     countLoad(cache, variant, answers.length, load)
-    return answered({ answers, spareAnswers: part.mayShorten ? answers.length - 1 : 0 })
+    return createAnswer({ answers, spareAnswers: part.mayShorten ? answers.length - 1 : 0 })
   }
-  if (body < 0) return answered({ rcode })
+  if (body < 0) return createAnswer({ rcode })
   if (body < negativeBody(image)) return rrsetAnswer(snapshot.zones, image, body, owner)
   return { ...negativeAnswer(image, part.ttl), rcode }
 }
@@ -371,7 +371,7 @@ function followAlias(exchange: Exchange, runtime: Runtime, variant: number, owne
   let addresses: readonly Uint8Array[] = []
   /** The last name of the chain through our zones. */
   let end = alias.rdata
-  if (isServed(zones, alias.rdata)) {
+  if (isInServedZone(zones, alias.rdata)) {
     if (runtime.aliasDepth === ALIAS_DEPTH_MAX) return FAILED
     runtime.aliasDepth++
     scanName(alias.rdata, chainName)
@@ -387,15 +387,15 @@ function followAlias(exchange: Exchange, runtime: Runtime, variant: number, owne
   if (addresses.length === 0) {
     const key = nameKey(end)
     const known = aliases.get(poolAliasKey(cell, key)) ?? aliases.get(key)
-    if (known === undefined && !isServed(zones, end)) return FAILED
+    if (known === undefined && !isInServedZone(zones, end)) return FAILED
     ttl = Math.min(ttl, known?.ttl ?? ttl)
     addresses = (qtype === Rtype.AAAA ? known?.ipv6 : known?.ipv4) ?? []
   }
   if (addresses.length === 0) return negativeAnswer(image, ttl)
-  return answered({ answers: addresses.map((rdata) => ({ owner, rtype: qtype, rclass: Rclass.IN, ttl, rdata })) })
+  return createAnswer({ answers: addresses.map((rdata) => ({ owner, rtype: qtype, rclass: Rclass.IN, ttl, rdata })) })
 }
 
 /** Maximum depth of aliases that point to aliases. Stops loops. */
 const ALIAS_DEPTH_MAX = 4
 
-const FAILED: Answer = answered({ rcode: Rcode.SERVFAIL })
+const FAILED: Answer = createAnswer({ rcode: Rcode.SERVFAIL })

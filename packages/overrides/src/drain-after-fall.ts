@@ -1,5 +1,5 @@
 import { hash } from 'node:crypto'
-import type { GrowingSet } from '@windrose/store'
+import type { TwoPhaseSet } from '@windrose/store'
 import {
   formatOverrideTarget,
   formatPoolId,
@@ -17,7 +17,7 @@ import type { Override } from './override.ts'
  */
 export function drainAfterFall(
   { service, site }: PoolId,
-  { made, cleared }: GrowingSet<Override>,
+  { made, cleared }: TwoPhaseSet<Override>,
   timeMs: number,
   isElsewhere: (drain: Override) => boolean = () => false,
 ): Override | undefined {
@@ -31,7 +31,7 @@ export function drainAfterFall(
 }
 
 /** An override with another target, to show it after its addresses were renamed. The reason of a hold gets the command for that target. */
-export function movedTo(made: Override, target: OverrideTarget): Override {
+export function withTarget(made: Override, target: OverrideTarget): Override {
   if (formatOverrideTarget(target) === formatOverrideTarget(made.target)) return made
   const renamed = (service: string): string =>
     'service' in made.target && 'service' in target && service === made.target.service ? target.service : service

@@ -218,10 +218,10 @@ test('looking up the overrides of an endpoint finds the same ones as trying each
   )
   await fc.assert(
     fc.property(fc.array(target), fc.tuple(service, site, endpoint), (targets, parts) => {
-      const overrides = targets.map((one) => override('fra', { target: one }))
+      const overrides = targets.map((named) => override('fra', { target: named }))
       const id = parts.join('/')
       expect(matchOverrides(overrides, known.teamOf)(id)).toEqual(
-        overrides.filter((one) => matchesOverride(one.target, id, known.teamOf)),
+        overrides.filter((candidate) => matchesOverride(candidate.target, id, known.teamOf)),
       )
     }),
     { numRuns: 400 },

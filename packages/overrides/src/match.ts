@@ -26,12 +26,17 @@ export function rankOverrides(
   timeMs: number,
   teamOf: TeamOf,
 ): (endpointId: string) => Override | undefined {
-  const matching = matchOverrides(overrides.filter((one) => !isExpired(one, timeMs)).sort(strongestFirst), teamOf)
+  const matching = matchOverrides(
+    overrides.filter((override) => !isExpired(override, timeMs)).sort(strongestFirst),
+    teamOf,
+  )
   return (endpointId) => {
     const ranked = matching(endpointId)
     if (ranked.length < 2) return ranked[0]
     const { action = 'up' } = ranked.find(isOfPlatform) ?? {}
-    return choose(action === 'up' ? ranked : ranked.filter((one) => one.action !== 'up' || isOfPlatform(one)))
+    return choose(
+      action === 'up' ? ranked : ranked.filter((override) => override.action !== 'up' || isOfPlatform(override)),
+    )
   }
 }
 
@@ -51,13 +56,9 @@ function choose(ranked: readonly Override[]): Override | undefined {
 }
 
 /** Whether both are drains of one target, with different shares of the clients. */
-export function differInShare(one: Override, other: Override): boolean {
-  const areDrains = one.action === 'drain' && other.action === 'drain'
-  return (
-    areDrains &&
-    one.percent !== other.percent &&
-    formatOverrideTarget(one.target) === formatOverrideTarget(other.target)
-  )
+export function differInShare(a: Override, b: Override): boolean {
+  const areDrains = a.action === 'drain' && b.action === 'drain'
+  return areDrains && a.percent !== b.percent && formatOverrideTarget(a.target) === formatOverrideTarget(b.target)
 }
 
 /**
@@ -119,7 +120,7 @@ export function findUnmatched(
   teamOf: TeamOf,
 ): readonly Override[] {
   // A day of deploys leaves a thousand overrides of a few targets.
-  const byTarget = new Map(overrides.map((one) => [formatOverrideTarget(one.target), one]))
+  const byTarget = new Map(overrides.map((override) => [formatOverrideTarget(override.target), override]))
   const matched = new Set(endpointIds.flatMap(matchOverrides([...byTarget.values()], teamOf)))
   return overrides.filter(({ target }) => !matched.has(byTarget.get(formatOverrideTarget(target))!))
 }

@@ -1,6 +1,6 @@
 import {
   followReferrers,
-  runningOf,
+  runningRollout,
   startConfig,
   startMigration,
   startOrphans,
@@ -107,7 +107,7 @@ export function startFeatures(options: ServerOptions): { readonly run: ServerRun
   const rollouts = startRollouts(server, plan) // apply and rollback, on all servers
   startTeams(server, rollouts, plan) // the same for the files of each team
   startConfig(server, rollouts) // the fleet settings in force, as files
-  startOrphans(server, referrers, () => runningOf(rollouts.ledger) !== undefined) // what names something that is gone
+  startOrphans(server, referrers, () => runningRollout(rollouts.ledger) !== undefined) // what names something that is gone
   startMigration(server, history) // overrides in other files and keys
 
   const features = { sources, updates, traffic, clientShares, history, incidents, shares, status, notifier, rollouts }

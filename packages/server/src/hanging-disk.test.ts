@@ -65,7 +65,7 @@ test('while the disk hangs, verdicts, endpoints, drains and tokens work, and sta
   const cellOf = (address) =>
     healthOf(
       table.health,
-      configuration.endpoints.findIndex((one) => one.endpoint.label === address),
+      configuration.endpoints.findIndex((row) => row.endpoint.label === address),
     )
   expect([cellVerdict(cellOf('198.51.100.2')), isDrained(cellOf('192.0.2.2'))]).toEqual([Verdict.up, true])
 

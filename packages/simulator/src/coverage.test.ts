@@ -1,14 +1,14 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { Coverage } from './coverage.ts'
+import { PromiseCoverage } from './coverage.ts'
 
 test('the table has the share of judged samples, also during faults, and the exceptions that were used', () => {
-  const coverage = new Coverage()
+  const coverage = new PromiseCoverage()
   coverage.count('H11', 'kept', false)
   coverage.count('H2', 'kept', false)
   coverage.count('H2', { broken: 'it is down' }, true)
   coverage.count('H2', 'EH1', true)
-  expect(coverage.print().replaceAll(/ +/g, ' ').split('\n')).toEqual([
+  expect(coverage.format().replaceAll(/ +/g, ' ').split('\n')).toEqual([
     'promise judged excused share in faults exceptions',
     'H2 2 1 66 % 50 % EH1: 1',
     'H11 1 0 100 % -',

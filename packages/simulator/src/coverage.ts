@@ -12,7 +12,7 @@ interface Row {
 }
 
 /** Counts how often each promise was judged, and how often an exception excused it. A judge that never judges finds nothing. */
-export class Coverage {
+export class PromiseCoverage {
   readonly #rows = new Map<string, Row>()
 
   count(promise: Line, ruling: Ruling, isDuringFault: boolean): void {
@@ -33,9 +33,9 @@ export class Coverage {
   }
 
   /** A table with one line for each promise. */
-  print(): string {
+  format(): string {
     const line = (promise: string, figures: readonly (string | number)[], rest: string): string =>
-      `${promise.padEnd(18)}${figures.map((one) => `${one}`.padStart(11)).join('')}  ${rest}`.trimEnd()
+      `${promise.padEnd(18)}${figures.map((figure) => `${figure}`.padStart(11)).join('')}  ${rest}`.trimEnd()
     const lines = [...this.#rows]
       .sort(([a], [b]) => a.localeCompare(b, 'en', { numeric: true }))
       .map(([promise, { all, duringFaults, exceptions }]) => {

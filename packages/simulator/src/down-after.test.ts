@@ -19,7 +19,7 @@ async function secondsUntilLeft(seed, fault, { forMs = undefined } = {}) {
   let seconds: number | undefined
   history.judges.push((world) => {
     const { now } = world.timeline
-    if (now >= atMs && !ask(world, world.server('ns2'), 'web').addresses.some((one) => pools.ams.includes(one)))
+    if (now >= atMs && !ask(world, world.server('ns2'), 'web').addresses.some((address) => pools.ams.includes(address)))
       seconds ??= (now - atMs) / 1000
   })
   expect((await play({ ...history, endMs: atMs + 15_000 })).breach).toBeUndefined()

@@ -1,6 +1,6 @@
-import { Draw } from './draw.ts'
-import { beginHistory, faultStep, type History, type Subject, WARM_MS } from './history.ts'
+import { beginHistory, faultStep, type SimulatedHistory, type Subject, WARM_MS } from './history.ts'
 import { drawLayout } from './layout.ts'
+import { RandomStream } from './random-stream.ts'
 import { SUBJECTS } from './subjects/subjects.ts'
 import { COMMON_FAULTS, drawFault, type FaultKind } from './world/faults.ts'
 
@@ -8,8 +8,8 @@ import { COMMON_FAULTS, drawFault, type FaultKind } from './world/faults.ts'
  * The history of a seed. Each has only some subjects and a few kinds of fault: a history with everything seldom gets far in
  * anything (Groce et al., "Swarm testing", 2012). `only` names the subjects to choose from.
  */
-export function drawHistory(seed: number, only?: readonly string[]): History {
-  const draw = new Draw(seed)
+export function drawHistory(seed: number, only?: readonly string[]): SimulatedHistory {
+  const draw = new RandomStream(seed)
   const drawn = SUBJECTS.filter(({ name, share }) =>
     only === undefined ? draw.fork(`has ${name}`).chance(share) : share === 1 || only.includes(name),
   )
@@ -36,9 +36,9 @@ export function drawHistory(seed: number, only?: readonly string[]): History {
 
 /** Most promises are strictest under one fault at a time, and once it has lasted for a while. */
 function addFaultsInTurn(
-  { layout, addresses, steps, busyMs }: History,
+  { layout, addresses, steps, busyMs }: SimulatedHistory,
   subjects: readonly Subject[],
-  draw: Draw,
+  draw: RandomStream,
 ): void {
   for (let atMs = WARM_MS + draw.between(0, 10_000); atMs < WARM_MS + busyMs - 20_000; atMs += TURN_MS) {
     const fault = drawFault(draw, draw.pick(draw.pick(subjects).fears), layout, addresses)
@@ -48,7 +48,7 @@ function addFaultsInTurn(
 
 const TURN_MS = 70_000
 
-function addFaultsAtOnce(history: History, subjects: readonly Subject[], draw: Draw): void {
+function addFaultsAtOnce(history: SimulatedHistory, subjects: readonly Subject[], draw: RandomStream): void {
   const { layout, addresses, steps, busyMs } = history
   const drawKind = (): FaultKind => draw.pick(draw.chance(0.7) ? draw.pick(subjects).fears : COMMON_FAULTS)
   const kinds = Array.from({ length: draw.between(1, 4) }, drawKind)

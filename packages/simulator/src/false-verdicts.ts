@@ -38,7 +38,7 @@ export async function countFalseVerdicts(trial: LossyTrial, hasDownAfter: boolea
   settings.services['web'] = {
     policy: 'nearest',
     checks: ['init'],
-    pools: Object.fromEntries(layout.sites.map((one) => [one, poolAt(one)])),
+    pools: Object.fromEntries(layout.sites.map((site) => [site, poolAt(site)])),
   }
   settings.zone.steer['web'] = 'web'
   let verdicts = 0

@@ -1,17 +1,17 @@
-import type { Draw } from './draw.ts'
-import type { Layout } from './layout.ts'
+import type { FleetLayout } from './layout.ts'
+import type { RandomStream } from './random-stream.ts'
 import { baseSettings, type Settings } from './world/configuration.ts'
 import { type Fault, type FaultKind, formatFault } from './world/faults.ts'
 import type { World } from './world/world.ts'
 
 /** A fleet, all that happens to it, and its judges. They remember what they have seen, so a history is played only once. */
-export interface History {
+export interface SimulatedHistory {
   readonly seed: number
-  readonly layout: Layout
+  readonly layout: FleetLayout
   readonly settings: Settings
   /** The addresses of all endpoints that there may be. */
   readonly addresses: string[]
-  readonly steps: Step[]
+  readonly steps: HistoryStep[]
   /** Called before the machines start. */
   readonly preparations: ((world: World) => void)[]
   /** Called twice a second. A judge asks the servers as a user would, compares with the truth, and gives each ruling to `world.rule`. */
@@ -22,7 +22,7 @@ export interface History {
 }
 
 /** One thing that happens. A history must still make sense without any of its steps. */
-export interface Step {
+export interface HistoryStep {
   readonly atMs: number
   /** For people: `ams burns for 40s`. */
   readonly text: string
@@ -40,7 +40,7 @@ export interface Subject {
   readonly isSigned?: boolean
   /** The faults that are most likely to break its promises. They are drawn more often than the others. */
   readonly fears: readonly FaultKind[]
-  readonly add: (history: History, draw: Draw) => void
+  readonly add: (history: SimulatedHistory, draw: RandomStream) => void
 }
 
 /** The fleet has started and has seen all its endpoints. */
@@ -48,16 +48,16 @@ export const WARM_MS = 15_000
 const CALM_MS = 60_000
 
 /** A history in which nothing happens yet. */
-export function beginHistory(seed: number, layout: Layout, busyMs: number): History {
+export function beginHistory(seed: number, layout: FleetLayout, busyMs: number): SimulatedHistory {
   const empty = { addresses: [], steps: [], preparations: [], judges: [] }
   return { seed, layout, settings: baseSettings(layout), ...empty, busyMs, endMs: WARM_MS + busyMs + CALM_MS }
 }
 
 /** Without `forMs` the fault lasts until the end. */
-export function faultStep(fault: Fault, atMs: number, forMs?: number): Step {
+export function faultStep(fault: Fault, atMs: number, forMs?: number): HistoryStep {
   return {
     atMs,
-    text: `${formatFault(fault)}, ${forMs === undefined ? 'for good' : `until ${formatTime(atMs + forMs)}`}`,
+    text: `${formatFault(fault)}, ${forMs === undefined ? 'for good' : `until ${formatTimelineTime(atMs + forMs)}`}`,
     run: (world) => {
       const end = world.begin(fault)
       if (forMs !== undefined) world.timeline.after(forMs, end)
@@ -66,7 +66,7 @@ export function faultStep(fault: Fault, atMs: number, forMs?: number): Step {
 }
 
 /** A time on the timeline: `73.4s`. */
-export function formatTime(ms: number): string {
+export function formatTimelineTime(ms: number): string {
   return `${(ms / 1000).toFixed(1)}s`
 }
 
@@ -75,9 +75,9 @@ interface Observer {
 }
 
 /** The one observer of a class that all judges of a history share. It observes before the judges that are added later. */
-export function observerOf<Own extends Observer>({ judges }: History, Kind: new () => Own): Own {
+export function observerOf<Own extends Observer>({ judges }: SimulatedHistory, Kind: new () => Own): Own {
   const known = OBSERVERS.get(judges) ?? []
-  const found = known.find((one): one is Own => one instanceof Kind)
+  const found = known.find((observer): observer is Own => observer instanceof Kind)
   if (found !== undefined) return found
   const observer = new Kind()
   OBSERVERS.set(judges, [...known, observer])
@@ -85,4 +85,4 @@ export function observerOf<Own extends Observer>({ judges }: History, Kind: new 
   return observer
 }
 
-const OBSERVERS = new WeakMap<History['judges'], readonly Observer[]>()
+const OBSERVERS = new WeakMap<SimulatedHistory['judges'], readonly Observer[]>()

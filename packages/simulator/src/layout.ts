@@ -1,7 +1,7 @@
-import type { Draw } from './draw.ts'
+import type { RandomStream } from './random-stream.ts'
 
 /** Something that sends or receives packets. Callers, clients and endpoints are `other`. */
-export interface Member {
+export interface NetworkMember {
   readonly role: 'server' | 'agent' | 'store' | 'other'
   readonly name: string
   /** One of the sites of its layout, or a place without endpoints. */
@@ -9,11 +9,11 @@ export interface Member {
 }
 
 /** What stands where. */
-export interface Layout {
+export interface FleetLayout {
   readonly sites: readonly string[]
-  readonly servers: readonly Member[]
-  readonly agents: readonly Member[]
-  readonly stores: readonly Member[]
+  readonly servers: readonly NetworkMember[]
+  readonly agents: readonly NetworkMember[]
+  readonly stores: readonly NetworkMember[]
   /** Whether entries are signed, as in the fleets of `init`. */
   readonly isSigned: boolean
   /** Whether checks of the type http have `keep_connection`. */
@@ -26,7 +26,7 @@ export interface Layout {
 export const CONTROL_SERVER = '192.0.2.1:53'
 
 /** The rest of the Internet: users, operators, control servers and the receiver of notices. It never fails. */
-export const OUTSIDE: Member = { role: 'other', name: 'outside', site: 'outside' }
+export const OUTSIDE: NetworkMember = { role: 'other', name: 'outside', site: 'outside' }
 
 const SITES = ['ams', 'ord', 'sin', 'gru', 'syd']
 
@@ -41,8 +41,8 @@ export function layoutOf(
     stores = servers,
     isSigned = true,
   }: { agents?: readonly string[]; stores?: readonly string[]; isSigned?: boolean } = {},
-): Layout {
-  const members = (role: Member['role'], stem: string, sites: readonly string[]): Member[] =>
+): FleetLayout {
+  const members = (role: NetworkMember['role'], stem: string, sites: readonly string[]): NetworkMember[] =>
     sites.map((site, i) => ({ role, name: `${stem}${i + 1}`, site }))
   return {
     sites: [...new Set(servers)],
@@ -54,7 +54,7 @@ export function layoutOf(
 }
 
 /** Small fleets are drawn most often: they are quicker to play, and have more ties. Signatures take a sixth of the time. */
-export function drawLayout(draw: Draw): Layout {
+export function drawLayout(draw: RandomStream): FleetLayout {
   const servers = SITES.slice(0, draw.pick([2, 2, 2, 3, 3, 3, 3, 3, 4, 5]))
   const agents = draw.some(['nrt', 'jnb', servers[0]!], draw.pick([0, 0, 0, 1, 1, 2]))
   const stores = draw.pick([
@@ -68,28 +68,28 @@ export function drawLayout(draw: Draw): Layout {
 }
 
 /** Describes a layout in one line. */
-export function formatLayout({ servers, agents, stores, isSigned, hasDownAfter }: Layout): string {
+export function formatLayout({ servers, agents, stores, isSigned, hasDownAfter }: FleetLayout): string {
   const members = [...servers, ...agents, ...stores].map(({ name, site }) => `${name} at ${site}`)
   return `${members.join(', ')}; entries are ${isSigned ? 'signed' : 'not signed'}${hasDownAfter ? '; checks have down_after' : ''}`
 }
 
 /** Each site has a network of its own, in which each subject takes the subnets that it needs. */
-export function addressAt(layout: Layout, site: string, subnet: number, host: number): string {
+export function addressAt(layout: FleetLayout, site: string, subnet: number, host: number): string {
   return `10.${layout.sites.indexOf(site) + 1}.${subnet}.${host}`
 }
 
 /** Where a server answers queries, if the vantages check that. */
-export function nameServerAddress(layout: Layout, server: Member): string {
+export function nameServerAddress(layout: FleetLayout, server: NetworkMember): string {
   return addressAt(layout, server.site, 254, 1 + layout.servers.findIndex(({ name }) => name === server.name))
 }
 
 /** The first site has 10.1.0.0/16 and 2001:db8:1::/48. */
-export function siteOf(layout: Layout, address: string): string {
+export function siteOf(layout: FleetLayout, address: string): string {
   const number = address.includes(':') ? address.split(':')[2] : address.split('.')[1]
   return layout.sites[Number(number) - 1] ?? OUTSIDE.site
 }
 
 /** A machine at a site that is no part of the fleet. */
-export function somebodyAt(site: string): Member {
+export function somebodyAt(site: string): NetworkMember {
   return { role: 'other', name: `somebody at ${site}`, site }
 }

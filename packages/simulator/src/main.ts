@@ -1,10 +1,10 @@
 import { parseArgs } from 'node:util'
-import { Coverage } from './coverage.ts'
+import { PromiseCoverage } from './coverage.ts'
 import { drawHistory } from './draw-history.ts'
 import { formatFalseVerdicts, LOSSY_TRIALS } from './false-verdicts.ts'
 import { GRAY_FIGURES } from './figures/gray.ts'
 import { formatMoves } from './flapping-moves.ts'
-import { formatTime, type History } from './history.ts'
+import { formatTimelineTime, type SimulatedHistory } from './history.ts'
 import { formatLayout } from './layout.ts'
 import { play } from './play.ts'
 import { SETS } from './sets.ts'
@@ -100,7 +100,7 @@ function readArguments(): Search {
     return Number(given)
   }
   const subjects = values.subjects?.split(',')
-  const unknown = subjects?.find((one) => !SUBJECTS.some(({ name }) => name === one))
+  const unknown = subjects?.find((subject) => !SUBJECTS.some(({ name }) => name === subject))
   if (unknown !== undefined) throw new Error(`there is no subject ${JSON.stringify(unknown)}`)
   const { set, history: trigger } = values
   if (trigger !== undefined && !Object.hasOwn(TRIGGERS, trigger))
@@ -109,7 +109,7 @@ function readArguments(): Search {
     )
   if (set !== undefined && !Object.hasOwn(SETS, set)) throw new Error(`there is no set ${JSON.stringify(set)}`)
   const grayFigures = values.gray === 'all' ? Object.keys(GRAY_FIGURES) : values.gray?.split(',')
-  const strange = grayFigures?.find((one) => !Object.hasOwn(GRAY_FIGURES, one))
+  const strange = grayFigures?.find((figure) => !Object.hasOwn(GRAY_FIGURES, figure))
   if (strange !== undefined) throw new Error(`there is no figure ${JSON.stringify(strange)}`)
   const lengthMinutes = numberOf('length', values.length ?? '60')
   if (lengthMinutes < 1 || lengthMinutes > WEEK_MINUTES)
@@ -160,17 +160,19 @@ async function search({
   shrinks,
   isTraced,
 }: Search): Promise<number> {
-  const trace = isTraced ? (at: number, text: string) => console.log(formatTime(at).padStart(8), text) : undefined
+  const trace = isTraced
+    ? (at: number, text: string) => console.log(formatTimelineTime(at).padStart(8), text)
+    : undefined
   const endsAt = performance.now() + minutes * 60_000
   const speeds = new Map<number, { playedMs: number; realMs: number }>()
-  const coverage = new Coverage()
+  const coverage = new PromiseCoverage()
   let seed = first
   let broken = 0
   // Node ends without a word if a judge waits for something that needs simulated time.
   const onStuck = (): void => console.error(`seed ${seed} is stuck: a judge waits, and no time passes`)
   process.once('beforeExit', onStuck)
   for (; seed < first + count && performance.now() < endsAt && (broken === 0 || keepsGoing); seed++) {
-    const draw = (): History => {
+    const draw = (): SimulatedHistory => {
       if (trigger !== undefined) return { ...TRIGGERS[trigger]!(), seed }
       return set === undefined ? drawHistory(seed, subjects) : SETS[set]!(seed)
     }
@@ -185,7 +187,7 @@ async function search({
     })
     if (breach === undefined) continue
     broken++
-    console.log(`seed ${seed} breaks ${breach.promise} at ${formatTime(breach.at)}: ${breach.text}`)
+    console.log(`seed ${seed} breaks ${breach.promise} at ${formatTimelineTime(breach.at)}: ${breach.text}`)
     if (!shrinks) continue
     const failure = await shrink(draw, breach)
     const choice = Object.entries({ subjects, set, history: trigger })
@@ -195,7 +197,7 @@ async function search({
     console.log(`\n${formatFailure(draw(), failure)}\n\nagain with: npm run simulate:fleet -- ${again} --trace\n`)
   }
   process.off('beforeExit', onStuck)
-  console.log(coverage.print())
+  console.log(coverage.format())
   console.log(`seeds ${first} to ${seed - 1}: ${broken} of ${seed - first} histories broke a promise`)
   for (const [servers, { playedMs, realMs }] of [...speeds].sort(([a], [b]) => a - b)) {
     console.log(

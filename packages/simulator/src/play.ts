@@ -1,11 +1,11 @@
 import { inspect } from 'node:util'
-import type { Coverage } from './coverage.ts'
-import { Draw } from './draw.ts'
-import type { History } from './history.ts'
+import type { PromiseCoverage } from './coverage.ts'
+import type { SimulatedHistory } from './history.ts'
+import { RandomStream } from './random-stream.ts'
 import { type Breach, World } from './world/world.ts'
 
 /** The result of playing a history. */
-export interface Outcome {
+export interface PlayOutcome {
   /** The first broken promise. */
   readonly breach: Breach | undefined
   /** How much time has passed in the world. */
@@ -14,11 +14,11 @@ export interface Outcome {
 
 /** Plays a history to its end, or until a promise breaks. Only one history may be played at a time. */
 export async function play(
-  history: History,
+  history: SimulatedHistory,
   trace?: (at: number, text: string) => void,
-  coverage?: Coverage,
-): Promise<Outcome> {
-  const world = new World(history.layout, new Draw(history.seed).fork('world'), trace, coverage)
+  coverage?: PromiseCoverage,
+): Promise<PlayOutcome> {
+  const world = new World(history.layout, new RandomStream(history.seed).fork('world'), trace, coverage)
   const { timeline, breaches } = world
   const onBug = (error: unknown): void => world.fail(inspect(error, { depth: 3 }))
   process.on('unhandledRejection', onBug)

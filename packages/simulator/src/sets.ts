@@ -1,4 +1,4 @@
-import type { History } from './history.ts'
+import type { SimulatedHistory } from './history.ts'
 import { outageAlone } from './subjects/alarm/alarm.ts'
 import { companyHour } from './subjects/alarm/company.ts'
 import { availabilityHistory } from './subjects/availability/histories.ts'
@@ -17,7 +17,7 @@ import { rolesHistory } from './subjects/roles/roles.ts'
 import { shareHistory } from './subjects/shares/histories.ts'
 
 /** Histories that are not drawn from all subjects, by the name of their set and a seed. */
-export const SETS: Readonly<Record<string, (seed: number) => History>> = {
+export const SETS: Readonly<Record<string, (seed: number) => SimulatedHistory>> = {
   single: singleFault,
   several: severalFaults,
   outages: outageAlone,

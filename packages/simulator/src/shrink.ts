@@ -1,22 +1,22 @@
-import { formatTime, type History } from './history.ts'
+import { formatTimelineTime, type SimulatedHistory } from './history.ts'
 import { formatLayout } from './layout.ts'
 import { play } from './play.ts'
 import type { Breach } from './world/world.ts'
 
 /** A history that breaks a promise. `kept` are the numbers of the steps that it needs. */
-export interface Failure {
+export interface ShrunkFailure {
   readonly kept: readonly number[]
   readonly breach: Breach
 }
 
 /** Returns the history with only these steps, by their numbers. */
-export function withSteps(history: History, kept: readonly number[]): History {
+export function withSteps(history: SimulatedHistory, kept: readonly number[]): SimulatedHistory {
   return { ...history, steps: history.steps.filter((_, i) => kept.includes(i)) }
 }
 
 /** Removes every step that the failure does not need. `draw` returns a fresh copy of the whole history. */
-export async function shrink(draw: () => History, breach: Breach): Promise<Failure> {
-  let failure: Failure = { kept: draw().steps.flatMap(({ atMs }, i) => (atMs <= breach.at ? i : [])), breach }
+export async function shrink(draw: () => SimulatedHistory, breach: Breach): Promise<ShrunkFailure> {
+  let failure: ShrunkFailure = { kept: draw().steps.flatMap(({ atMs }, i) => (atMs <= breach.at ? i : [])), breach }
   for (let size = Math.ceil(failure.kept.length / 2); size > 0;) {
     const before = failure.kept.length
     for (let i = 0; i < failure.kept.length;) {
@@ -35,8 +35,8 @@ export async function shrink(draw: () => History, breach: Breach): Promise<Failu
 const LATER_MS = 15_000
 
 /** Describes a broken promise, with the steps that lead to it. */
-export function formatFailure(history: History, { kept, breach }: Failure): string {
-  const line = (at: number, text: string): string => `${formatTime(at).padStart(8)}  ${text}`
+export function formatFailure(history: SimulatedHistory, { kept, breach }: ShrunkFailure): string {
+  const line = (at: number, text: string): string => `${formatTimelineTime(at).padStart(8)}  ${text}`
   return [
     `seed ${history.seed} breaks ${breach.promise}: ${formatLayout(history.layout)}`,
     ...withSteps(history, kept).steps.map(({ atMs, text }) => line(atMs, text)),

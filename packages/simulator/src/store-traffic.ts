@@ -42,7 +42,7 @@ export async function measureTraffic(fleet: LeasingFleet): Promise<Traffic> {
     const site = layout.sites[i % servers]!
     history.settings.services[service] ??= {
       policy: 'all',
-      pools: Object.fromEntries(layout.sites.map((one) => [one, []])),
+      pools: Object.fromEntries(layout.sites.map((site) => [site, []])),
     }
     history.settings.zone.steer[service] = service
     const path = `services/${service}/pools/${site}/endpoints/${addressAt(layout, site, i >> 8, i & 255)}`

@@ -1,7 +1,7 @@
-import { Draw } from './draw.ts'
-import { type Notice, PAGED_MS } from './evidence/notice.ts'
-import { beginHistory, faultStep, type History, type Step, WARM_MS } from './history.ts'
+import { type ArrivedNotice, PAGED_MS } from './evidence/notice.ts'
+import { beginHistory, faultStep, type HistoryStep, type SimulatedHistory, WARM_MS } from './history.ts'
 import { layoutOf } from './layout.ts'
+import { RandomStream } from './random-stream.ts'
 import { brokenBy } from './ruling.ts'
 import { addOutage } from './subjects/alarm/mistakes.ts'
 import { availabilityHistory } from './subjects/availability/histories.ts'
@@ -32,7 +32,7 @@ import { FLEET } from './world/faults.ts'
 import { ask } from './world/user.ts'
 
 /** Written histories for the planted faults that a short search may never meet. Each breaks a promise only with its fault. */
-export const TRIGGERS: Readonly<Record<string, () => History>> = {
+export const TRIGGERS: Readonly<Record<string, () => SimulatedHistory>> = {
   'isolated-server': () =>
     withNotices(
       shopHistory({ layout: layoutOf(['ams', 'ord', 'sin']) }, 40_000, () => [
@@ -141,7 +141,7 @@ export const TRIGGERS: Readonly<Record<string, () => History>> = {
   'renamed-service': () => {
     const history = beginHistory(1, layoutOf(['ams', 'ord']), 0)
     addRollouts(history).apply(WARM_MS + 5000, 'ns1', 'only records')
-    addRenames(history, new Draw(1))
+    addRenames(history, new RandomStream(1))
     return { ...history, endMs: WARM_MS + 15_000 }
   },
   'blocked-control': () =>
@@ -219,7 +219,7 @@ export const TRIGGERS: Readonly<Record<string, () => History>> = {
 
 const BLOCKED = faultStep({ kind: 'control', at: FLEET }, WARM_MS)
 
-function pagesOfWeb(sites: readonly string[], steps: Step[]): History {
+function pagesOfWeb(sites: readonly string[], steps: HistoryStep[]): SimulatedHistory {
   const history = beginHistory(1, layoutOf(sites, { isSigned: false }), 0)
   addWeb(history)
   history.preparations.push(({ outside }) => Object.assign(outside, { isReceiverLocal: true }))
@@ -227,7 +227,7 @@ function pagesOfWeb(sites: readonly string[], steps: Step[]): History {
 }
 
 /** A6: no second site can respond, so both servers fail the connectivity test. They only hear each other. */
-function outageAtTheOnlySite(): History {
+function outageAtTheOnlySite(): SimulatedHistory {
   const history = beginHistory(1, layoutOf(['ams', 'ord'], { isSigned: false }), 0)
   const { settings, steps, judges, endMs } = history
   const living = '10.1.1.2'
@@ -240,7 +240,7 @@ function outageAtTheOnlySite(): History {
     const wrong = world.servers.find((server) => ask(world, server, 'shop')?.addresses.join() !== living)
     world.rule('A6', brokenBy(wrong && `${wrong.name} does not answer with ${living} alone`))
     const isPaged = world.outside.notices.some(({ body }) =>
-      (body as Notice).harms.some(({ service }) => service === 'tax'),
+      (body as ArrivedNotice).harms.some(({ service }) => service === 'tax'),
     )
     world.rule('A6', brokenBy(!isPaged && 'tax is down, and no page says so'))
   })
@@ -248,7 +248,7 @@ function outageAtTheOnlySite(): History {
 }
 
 /** The only address of a service is forced up, and fails for a time. */
-function forcedUp(forMs: number, endMs: number, faults: readonly Step[]): History {
+function forcedUp(forMs: number, endMs: number, faults: readonly HistoryStep[]): SimulatedHistory {
   const history = beginHistory(1, layoutOf(['ams', 'ord'], { stores: ['cloud'], isSigned: false }), 0)
   const pools = [{ owner: 'shop', site: 'ams', addresses: [AMS], feed: 'file' }] as const
   const service = { name: 'shop', pools, policy: 'all', check: 'usual', panic: 0, missingFamily: 'next_site' } as const
@@ -256,7 +256,7 @@ function forcedUp(forMs: number, endMs: number, faults: readonly Step[]): Histor
   return { ...withNotices(history), steps: [...history.steps, ...faults], endMs }
 }
 
-function withNotices(history: History): History {
+function withNotices(history: SimulatedHistory): SimulatedHistory {
   history.judges.push(new NoticeJudge(history).judge)
   return history
 }

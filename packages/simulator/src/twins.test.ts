@@ -62,7 +62,9 @@ async function watch(history, steps, fromMs = WARM_MS) {
       noticesBefore = outside.notices.length
       return
     }
-    const answers = servers.flatMap((one) => ['db', 'web', 'listed'].flatMap((name) => ask(world, one, name) ?? []))
+    const answers = servers.flatMap((machine) =>
+      ['db', 'web', 'listed'].flatMap((name) => ask(world, machine, name) ?? []),
+    )
     seen.last = [...new Set(answers.map(formatAnswer))]
     for (const answer of seen.last) seen.answers.add(answer)
     if (timeline.now < history.endMs) return

@@ -33,13 +33,13 @@ export interface AddedEndpoint extends PoolId {
 export function updatedRrsets(added: readonly AddedEndpoint[]): NonNullable<Snapshot['updated']> {
   const rrsets = Map.groupBy(
     added.filter(({ ttl }) => ttl !== undefined),
-    (one) => updatedRrsetKey(one, one.address.includes(':') ? Rtype.AAAA : Rtype.A),
+    (endpoint) => updatedRrsetKey(endpoint, endpoint.address.includes(':') ? Rtype.AAAA : Rtype.A),
   )
   return new Map(rrsets.entries().map(([key, endpoints]) => [key, rrsetOf(endpoints)]))
 }
 
 function rrsetOf(endpoints: readonly AddedEndpoint[]): UpdatedRrset {
-  const ttl = endpoints.reduce((lowest, one) => Math.min(lowest, one.ttl!), Number.POSITIVE_INFINITY)
+  const ttl = endpoints.reduce((lowest, endpoint) => Math.min(lowest, endpoint.ttl!), Number.POSITIVE_INFINITY)
   const addresses = joinAddresses(endpoints)
   if (endpoints.every(({ names }) => names === undefined)) return { ttl, addresses }
   const records = endpoints.flatMap(({ service, address, names = [service] }) =>

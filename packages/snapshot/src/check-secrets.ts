@@ -19,8 +19,8 @@ export function secretChecksOf(configuration: Configuration, name: string): read
   const index = indexServices(services).get(name)?.index ?? templateOf(templates, name)?.service
   const joinRule = joinRules[index ?? -1]
   if (joinRule === undefined) return []
-  const answeredBy = [name, ...joinRule.servedBy.map((one) => services[one]!.name)]
-  const reaching = answeredBy.flatMap((one) => [...(byName.get(one) ?? [])])
+  const answeredBy = [name, ...joinRule.servedBy.map((index) => services[index]!.name)]
+  const reaching = answeredBy.flatMap((service) => [...(byName.get(service) ?? [])])
   return [...new Set([...checksIn(joinRule.rule, secret), ...reaching])]
 }
 
@@ -40,7 +40,7 @@ function secretsOf(configuration: Configuration): Secrets {
   const secret = new Set(checks.filter(maySendSecret).map(({ name }) => name))
   const links = secret.size === 0 ? [] : endpoints.filter(({ endpoint }) => steeredTargets.has(endpoint.label))
   const linksOf = Map.groupBy(
-    links.flatMap(({ endpoint, servedBy }) => servedBy.map((one) => ({ name: services[one]!.name, endpoint }))),
+    links.flatMap(({ endpoint, servedBy }) => servedBy.map((index) => ({ name: services[index]!.name, endpoint }))),
     ({ name }) => name,
   )
   const byName = new Map<string, Set<string>>()

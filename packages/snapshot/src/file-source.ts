@@ -14,7 +14,7 @@ import type { RunTimeRecords } from './copy/run-time-records.ts'
 import type { ZoneSerials } from './copy/zone-serials.ts'
 
 /** The files of one configuration. */
-export interface Inputs {
+export interface CompileInputs {
   /** The path of `windrose.yaml`. */
   readonly file: string
   /** Files that are not in here are read from the disk. */
@@ -38,7 +38,7 @@ export interface Inputs {
 }
 
 /** A configuration that has compiled and passed its test queries. */
-export interface Prepared {
+export interface PreparedConfiguration {
   readonly compiled: Compiled
   /** Transferred zones that were missing or damaged on the disk. Their served copies were compiled instead. */
   readonly restored: FileContents
@@ -86,7 +86,7 @@ export class FileSource extends Value<Compiled> {
     return configuration.guarantees && { configuration, maps: geography.maps }
   }
 
-  async prepare(inputs: Inputs): Promise<Prepared | CompileRefusal> {
+  async prepare(inputs: CompileInputs): Promise<PreparedConfiguration | CompileRefusal> {
     const listed = this.#listed()
     const prepared = await this.#prepareWith(inputs, listed)
     if (!('refusal' in prepared) || prepared.problems.length > 0) return prepared
@@ -99,7 +99,7 @@ export class FileSource extends Value<Compiled> {
 
   /** The hashes of files that may not be served. Undefined if they have changed, and do not compile. */
   async hash(
-    inputs: Inputs,
+    inputs: CompileInputs,
     { compilesAlways = false }: { readonly compilesAlways?: boolean } = {},
   ): Promise<OwnHashes | undefined> {
     const found = await this.#options.compiler.hashes(
@@ -111,14 +111,14 @@ export class FileSource extends Value<Compiled> {
   }
 
   /** Compiles the files as they were last loaded, with the hosts that sources list now. */
-  prepareHosts(): Promise<Prepared | CompileRefusal> {
+  prepareHosts(): Promise<PreparedConfiguration | CompileRefusal> {
     return this.#prepareWith(
       { file: this.#options.file, contents: this.current.contents, skipsGuarantees: true, keepsKeys: true },
       this.#listed(),
     )
   }
 
-  async #prepareWith(inputs: Inputs, hosts: readonly string[]): Promise<Prepared | CompileRefusal> {
+  async #prepareWith(inputs: CompileInputs, hosts: readonly string[]): Promise<PreparedConfiguration | CompileRefusal> {
     const { compiler } = this.#options
     const compiled = await compiler.everything(this.#request(inputs, hosts), inputs.signal)
     if ('refusal' in compiled) return compiled
@@ -129,7 +129,7 @@ export class FileSource extends Value<Compiled> {
     return 'refusal' in whole ? whole : { compiled: whole, restored }
   }
 
-  serve({ compiled }: Prepared): void {
+  serve({ compiled }: PreparedConfiguration): void {
     const { geography } = compiled
     this.set({ ...compiled, geography: { ...geography, maps: this.#keepMaps(geography.maps) } })
   }
@@ -162,7 +162,17 @@ export class FileSource extends Value<Compiled> {
   }
 
   #request(
-    { file, contents, revision, isSent, toleratesMistakes, team, isRollback, skipsGuarantees, keepsKeys }: Inputs,
+    {
+      file,
+      contents,
+      revision,
+      isSent,
+      toleratesMistakes,
+      team,
+      isRollback,
+      skipsGuarantees,
+      keepsKeys,
+    }: CompileInputs,
     hosts: readonly string[],
   ): ConfigurationFiles {
     const { kept, geography } = this.current

@@ -12,7 +12,7 @@ export { buildSnapshot } from './build-snapshot.ts'
 export { findSecretLeak, isInGrantedNetworks, secretChecksOf } from './check-secrets.ts'
 export { type ChainRisk, type EntryKey, entryKeysOf, findChainRisks, ownDs } from './compile/chain-risks.ts'
 export { compileEverything, compileRequest } from './compile/compile-everything.ts'
-export { Geographies, type Places, summariseDatabase } from './compile/compile-geography.ts'
+export { Geographies, type LocatedDatabases, summariseDatabase } from './compile/compile-geography.ts'
 export type {
   Compiled,
   CompileRefusal,
@@ -27,12 +27,12 @@ export { composeSavedMaps, mapFolder, SAVED_MAPS_OCTETS_MAX, type SavedMaps } fr
 export { withServedKeys } from './compile/served-keys.ts'
 export { type CompiledCopy, warnOfLostNames } from './copy/copy-zones.ts'
 export { exportLeavingZone, exportZone } from './copy/export-zone.ts'
-export { challengeKey, isOutdated } from './copy/run-time-records.ts'
+export { challengeKey, isCopyOutdated } from './copy/run-time-records.ts'
 export {
   isPlausibleSerial,
   type KnownSerials,
   type NumberedContent,
-  readContents,
+  readNumberedContents,
   readSerials,
   serialFor,
   serialsFile,

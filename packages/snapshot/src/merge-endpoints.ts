@@ -5,7 +5,12 @@ import type { AddedEndpoint } from './added-endpoint.ts'
 import type { ExpandedAlias } from './alias/expand-alias.ts'
 import type { CompiledEndpoint } from './compiled-endpoint.ts'
 import { AddedPlacer } from './place-added.ts'
-import { listUnprobedAliases, type Unprobed, withoutProbesByName, withoutReportsByName } from './team-networks.ts'
+import {
+  listUnprobedAliases,
+  type UnprobedEndpoint,
+  withoutProbesByName,
+  withoutReportsByName,
+} from './team-networks.ts'
 
 /** A configuration with the endpoints of sources and the addresses of aliases. */
 export interface MergedEndpoints {
@@ -17,7 +22,7 @@ export interface MergedEndpoints {
   /** Why some of the added endpoints are ignored, one message each. */
   readonly refused: readonly string[]
   /** What is left out for the sake of the networks of teams, or of the secrets of checks. */
-  readonly unprobed: readonly Unprobed[]
+  readonly unprobed: readonly UnprobedEndpoint[]
   /** Passes to the next merge, which changes it. */
   readonly placement: Placement
 }
@@ -59,7 +64,7 @@ export function mergeEndpoints(
   ])
   const changed = [...touched].filter((row) => endpoints[row] !== before.endpoints[row]).sort((a, b) => a - b)
   const areProbed = changed.some((row) =>
-    [endpoints[row], before.endpoints[row]].some((one) => commonTargetsOf(one).length > 0),
+    [endpoints[row], before.endpoints[row]].some((configured) => commonTargetsOf(configured).length > 0),
   )
   return {
     configuration: {
@@ -84,7 +89,11 @@ type Changes = ReadonlyMap<string, CompiledEndpoint | undefined>
 /** The addresses of aliases that are new or belong to another alias, by id; undefined for those that are gone. */
 function changedAddresses(aliases: MergedEndpoints['aliases'], before: MergedEndpoints['aliases']): Changes {
   const byId = (some: MergedEndpoints['aliases']): ReadonlyMap<string, CompiledEndpoint> =>
-    new Map([...some.values()].flatMap(({ addresses }) => addresses).map((one) => [one.endpoint.id, one]))
+    new Map(
+      [...some.values()]
+        .flatMap(({ addresses }) => addresses)
+        .map((configured) => [configured.endpoint.id, configured]),
+    )
   const present = byId(aliases)
   const known = byId(before)
   return new Map([
@@ -96,19 +105,20 @@ function changedAddresses(aliases: MergedEndpoints['aliases'], before: MergedEnd
 /** New endpoints take the rows of those that are gone, and the last ones fill the rest. Returns the rows that it has changed. */
 function applyChanges(endpoints: CompiledEndpoint[], changes: Changes, rows: Placement['rows']): readonly number[] {
   const touched: number[] = []
-  const put = (one: CompiledEndpoint, index: number): void => {
-    endpoints[index] = { ...one, endpoint: { ...one.endpoint, index } }
-    rows.set(one.endpoint.id, index)
+  const put = (configured: CompiledEndpoint, index: number): void => {
+    endpoints[index] = { ...configured, endpoint: { ...configured.endpoint, index } }
+    rows.set(configured.endpoint.id, index)
     touched.push(index)
   }
   const free: number[] = []
-  for (const [id, one] of changes) {
-    if (one !== undefined) continue
+  for (const [id, configured] of changes) {
+    if (configured !== undefined) continue
     free.push(rows.get(id)!)
     rows.delete(id)
   }
   free.sort((a, b) => b - a)
-  for (const [id, one] of changes) if (one !== undefined) put(one, rows.get(id) ?? free.pop() ?? endpoints.length)
+  for (const [id, configured] of changes)
+    if (configured !== undefined) put(configured, rows.get(id) ?? free.pop() ?? endpoints.length)
   for (const row of free) {
     const last = endpoints.pop()!
     touched.push(endpoints.length)
@@ -167,8 +177,8 @@ function byId(a: CompiledEndpoint['endpoint'], b: CompiledEndpoint['endpoint']):
 }
 
 /** Endpoints of sources carry their targets themselves. */
-function commonTargetsOf(one: CompiledEndpoint | undefined): readonly string[] {
-  return one === undefined || one.probes !== undefined ? [] : one.targets
+function commonTargetsOf(configured: CompiledEndpoint | undefined): readonly string[] {
+  return configured === undefined || configured.probes !== undefined ? [] : configured.targets
 }
 
 /** The targets that the configuration, its aliases and load reports need. Returns the same list as before if nothing changed. */
@@ -183,6 +193,6 @@ function targetsOf(
   const isSame = ids.size === before.probeTargets.length && before.probeTargets.every(({ id }) => ids.has(id))
   if (isSame) return before.probeTargets
   const ofAliases = [...aliases.values()].flatMap((alias) => alias.probes)
-  const probes = new Map([...probeTargets, ...ofAliases, ...before.probeTargets].map((one) => [one.id, one]))
+  const probes = new Map([...probeTargets, ...ofAliases, ...before.probeTargets].map((target) => [target.id, target]))
   return [...ids].map((id) => probes.get(id)!)
 }

@@ -12,7 +12,7 @@ import { LoadStatus } from './reload/load-status.ts'
 import { PendingZoneCompiler } from './reload/pending-zone-compiler.ts'
 import { PendingZones } from './reload/pending-zones.ts'
 import { Reloader } from './reload/reloader.ts'
-import { namesOf, TemplateCompiler } from './reload/template-compiler.ts'
+import { listedServiceNames, TemplateCompiler } from './reload/template-compiler.ts'
 import { followCopies, ZoneRenewer } from './reload/zone-renewer.ts'
 import { type FirstGeneration, Served } from './served.ts'
 import type { FleetHearing } from './unheard.ts'
@@ -72,7 +72,7 @@ export function openServed(options: ServedOptions, first: FirstGeneration): Open
     options,
     first.configured,
     () => served.runTimeRecords,
-    () => namesOf(endpoints.current),
+    () => listedServiceNames(endpoints.current),
   )
   const aliases = new AliasResolver({ servers: resolvers, saved: options.savedAliases, clock, dns, log })
   const served: Served = new Served(

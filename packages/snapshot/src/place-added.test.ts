@@ -22,7 +22,9 @@ services: { web: { policy: all, checks: [${check}], pools: { ams: [{ alias: grou
     const aliases = new AliasEndpoints(configuration).expand(linkZones([]), resolved)
     const { probeTargets, endpoints } = mergeEndpoints(configuration, added, aliases).configuration
     const targets = [...probeTargets, ...endpoints.flatMap(({ probes = [] }) => probes)]
-    const vantages = Object.fromEntries(targets.map((one) => [one.connectTo ?? one.address, one.check.vantages]))
+    const vantages = Object.fromEntries(
+      targets.map((target) => [target.connectTo ?? target.address, target.check.vantages]),
+    )
     expect(vantages).toMatchObject({
       '10.0.0.1': ofPrivate,
       '10.0.0.2': ofPrivate,
@@ -38,7 +40,7 @@ services: { web: { policy: nearest, pools: { ams: [192.0.2.1], iad: [198.51.100.
 `)
   let last: ReturnType<typeof mergeEndpoints> | undefined
   const formWith = (...added) => {
-    const listed = added.map((one) => ({ service: 'web', site: 'ams', source: 'api', ...one }))
+    const listed = added.map((fields) => ({ service: 'web', site: 'ams', source: 'api', ...fields }))
     last = mergeEndpoints(configuration, listed, new Map(), last)
     return last.configuration.services[0].answers
   }

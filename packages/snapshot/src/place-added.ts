@@ -14,7 +14,7 @@ import type { AddedEndpoint } from './added-endpoint.ts'
 import { findSecretLeak } from './check-secrets.ts'
 import { type CompiledEndpoint, withRule } from './compiled-endpoint.ts'
 import { findOpenPool, indexServices } from './open-pool.ts'
-import { findOutsideNetworks, type Unprobed } from './team-networks.ts'
+import { findOutsideNetworks, type UnprobedEndpoint } from './team-networks.ts'
 
 /**
  * Makes endpoints of what sources list, with the checks of their services, for one configuration. It remembers them, because of ten
@@ -29,7 +29,7 @@ export class AddedPlacer {
   /** By key, the chosen one first. */
   readonly #claims = new Map<string, readonly Placement[]>()
   readonly #refused = new Map<string, readonly string[]>()
-  readonly #unprobed = new Map<AddedEndpoint, Unprobed>()
+  readonly #unprobed = new Map<AddedEndpoint, UnprobedEndpoint>()
   #added: readonly AddedEndpoint[] = []
 
   constructor(configuration: Configuration) {
@@ -42,7 +42,7 @@ export class AddedPlacer {
   }
 
   /** The endpoints that are ignored because they are outside the networks of their team, or must not get a secret. */
-  get unprobed(): Iterable<Unprobed> {
+  get unprobed(): Iterable<UnprobedEndpoint> {
     return this.#unprobed.values()
   }
 
@@ -52,20 +52,23 @@ export class AddedPlacer {
     this.#added = added
     const claims = new Map<string, readonly Placement[]>()
     const claimsOf = (key: string): readonly Placement[] => claims.get(key) ?? this.#claims.get(key) ?? []
-    for (const one of gone) {
-      const { key } = this.#placements.get(one)!
-      this.#placements.delete(one)
-      this.#unprobed.delete(one)
+    for (const endpoint of gone) {
+      const { key } = this.#placements.get(endpoint)!
+      this.#placements.delete(endpoint)
+      this.#unprobed.delete(endpoint)
       claims.set(
         key,
-        claimsOf(key).filter((placement) => placement.added !== one),
+        claimsOf(key).filter((placement) => placement.added !== endpoint),
       )
     }
-    for (const one of came) {
-      const placement = placementOf(this.#configuration, one)
-      this.#placements.set(one, placement)
+    for (const endpoint of came) {
+      const placement = placementOf(this.#configuration, endpoint)
+      this.#placements.set(endpoint, placement)
       if (placement.isOutside)
-        this.#unprobed.set(one, { service: one.service, message: formatIgnored(placement, placement.problem!) })
+        this.#unprobed.set(endpoint, {
+          service: endpoint.service,
+          message: formatIgnored(placement, placement.problem!),
+        })
       claims.set(placement.key, [...claimsOf(placement.key), placement])
     }
     const changes = new Map<string, CompiledEndpoint | undefined>()
@@ -98,15 +101,15 @@ export class AddedPlacer {
     const came = new Set<AddedEndpoint>()
     const gone = new Set<AddedEndpoint>()
     let i = 0
-    for (const one of added) {
-      if (before[i] === one) i++
-      else if (!this.#placements.has(one)) came.add(one)
-      else if (!gone.delete(one)) {
-        while (i < before.length && before[i] !== one) gone.add(before[i++]!)
+    for (const endpoint of added) {
+      if (before[i] === endpoint) i++
+      else if (!this.#placements.has(endpoint)) came.add(endpoint)
+      else if (!gone.delete(endpoint)) {
+        while (i < before.length && before[i] !== endpoint) gone.add(before[i++]!)
         i++
       }
     }
-    for (const one of before.slice(i)) gone.add(one)
+    for (const endpoint of before.slice(i)) gone.add(endpoint)
     return { came, gone }
   }
 }
@@ -184,7 +187,7 @@ function compileAdded(configuration: Configuration, added: AddedEndpoint, id: st
   } as const
   const probes: ProbeTarget[] = []
   const own = mapLeaves(rule, (leaf) => {
-    const named = checks.find((one) => one.name === leaf.check)!
+    const named = checks.find((check) => check.name === leaf.check)!
     const check = withLoadField(checkForAddress(configuration, named, address), sites[site]?.capacity)
     const probe = makeSourceTarget(configuration, joinRule, { address, family: kind, check }, added.routedHost)
     probes.push(probe)

@@ -6,7 +6,7 @@ import type { PoolId } from '@windrose/text'
 import { indexServices } from './open-pool.ts'
 
 /** An endpoint that its source or its name no longer has, and that may be kept as a last resort. */
-export interface Spare extends PoolId {
+export interface SpareEndpoint extends PoolId {
   readonly family: Family
   /** A drained spare is no better than another drained endpoint, so those then count as healthy. */
   readonly isDrained: boolean
@@ -31,7 +31,7 @@ export class PoolNeeds {
   }
 
   /** Whether a client that may use the pool of a spare has no healthy address of its family, apart from spares. */
-  needs({ service, site, family, isDrained }: Spare): boolean {
+  needs({ service, site, family, isDrained }: SpareEndpoint): boolean {
     const { services, joinRules } = this.#index.configuration
     const owner = indexServices(services).get(service)?.index
     // The host of a template has a service only while it has endpoints.
@@ -51,9 +51,9 @@ export class PoolNeeds {
       maps,
       familiesOf: () => [family],
       assume: (cell, row, { isLastResort }) => {
-        const one = configuration.endpoints[row]!
+        const configured = configuration.endpoints[row]!
         // The service of `on_all_down` is worse than a spare. A resolved alias counts only through its addresses.
-        if (isLastResort || one.endpoint.resolved !== undefined || this.#isHeld(one)) return FORCED_DOWN
+        if (isLastResort || configured.endpoint.resolved !== undefined || this.#isHeld(configured)) return FORCED_DOWN
         return ignoresDrains ? withoutFullDrain(cell) : cell
       },
     })

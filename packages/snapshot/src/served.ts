@@ -3,7 +3,7 @@ import { nameKey, readName } from '@windrose/dns'
 import { createTable, type Fleet, indexEndpoints, reindexChanged, type Table } from '@windrose/fleet'
 import { type Snapshot, textRdata } from '@windrose/nameserver'
 import type { Challenge } from '@windrose/overrides'
-import { type Cancel, type Clock, LastResult, type Log, type Source, TimeShare, Value } from '@windrose/system'
+import { type Cancel, type Clock, type Log, Memo, type Source, TimeShare, Value } from '@windrose/system'
 import { type AddedEndpoint, updatedRrsets } from './added-endpoint.ts'
 import { AliasEndpoints } from './alias/alias-endpoints.ts'
 import { buildSnapshot, continueSigning } from './build-snapshot.ts'
@@ -64,7 +64,7 @@ export function withAliases<T extends Pick<Compiled, 'configuration' | 'zones'>>
 }
 
 /** All that the served state is made from. */
-export interface Sources {
+export interface ServedSources {
   readonly files: Source<Compiled>
   readonly aliases: Source<Snapshot['aliases']>
   readonly endpoints: Source<readonly AddedEndpoint[]>
@@ -81,7 +81,7 @@ export interface Sources {
  * made again, and followers get the new state.
  */
 export class Served extends Value<Generation> {
-  readonly #sources: Sources
+  readonly #sources: ServedSources
   readonly #fleet: Pick<Fleet, 'adopt' | 'endpointIndex'>
   readonly #log: Log
   readonly #clock: Clock
@@ -91,10 +91,10 @@ export class Served extends Value<Generation> {
   #aliasEndpoints: AliasEndpoints
   #cancelWaiting: Cancel | undefined
   #merged: MergedEndpoints
-  readonly #runTime = new LastResult<RunTimeRecords>()
+  readonly #runTime = new Memo<RunTimeRecords>()
 
   constructor(
-    sources: Sources,
+    sources: ServedSources,
     first: FirstGeneration,
     fleet: Pick<Fleet, 'adopt' | 'endpointIndex'>,
     clock: Clock,
@@ -254,7 +254,7 @@ function recordsOf(challenges: readonly Challenge[]): NonNullable<Snapshot['chal
   const records = [...values].flatMap(([text, texts]) => {
     const name = readName(text)
     if ('problem' in name) return []
-    return [[nameKey(name), [...texts].map((one) => textRdata([new TextEncoder().encode(one)]))] as const]
+    return [[nameKey(name), [...texts].map((text) => textRdata([new TextEncoder().encode(text)]))] as const]
   })
   return new Map(records)
 }

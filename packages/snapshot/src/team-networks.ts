@@ -6,7 +6,7 @@ import type { ExpandedAlias } from './alias/expand-alias.ts'
 import { type CompiledEndpoint, withRule } from './compiled-endpoint.ts'
 
 /** An address or an alias that is not probed, because that could leave the networks of its team, or leak a check's secret. */
-export interface Unprobed {
+export interface UnprobedEndpoint {
   readonly service: string
   readonly message: string
 }
@@ -33,11 +33,11 @@ function boundAliases(configuration: Configuration): ReadonlyMap<number, BoundAl
   if (known !== undefined) return known
   const ids = new Set(probeTargets.filter(isByName).map(({ id }) => id))
   const bound = new Map<number, BoundAlias>()
-  for (const one of endpoints) {
-    if (!one.targets.some((id) => ids.has(id))) continue
-    const team = teamOfService(configuration, services[one.service]!.name)
-    const unchecked = { alias: withRule(one, NO_CHECKS), addresses: [], probes: [] }
-    if (team !== undefined) bound.set(one.endpoint.index, { team, unchecked })
+  for (const configured of endpoints) {
+    if (!configured.targets.some((id) => ids.has(id))) continue
+    const team = teamOfService(configuration, services[configured.service]!.name)
+    const unchecked = { alias: withRule(configured, NO_CHECKS), addresses: [], probes: [] }
+    if (team !== undefined) bound.set(configured.endpoint.index, { team, unchecked })
   }
   BOUND.set(endpoints, bound)
   return bound
@@ -55,10 +55,11 @@ export function confineAlias(
   const team = boundAliases(configuration).get(endpoint.index)?.team
   if (team === undefined || addresses === undefined) return { addresses, outside: [] }
   const problemOf = (address: Uint8Array): string | undefined => findOutsideNetworks(team, formatAddress(address))
-  const inside = (some: readonly Uint8Array[]): Uint8Array[] => some.filter((one) => problemOf(one) === undefined)
+  const inside = (some: readonly Uint8Array[]): Uint8Array[] =>
+    some.filter((address) => problemOf(address) === undefined)
   return {
     addresses: { ...addresses, ipv4: inside(addresses.ipv4), ipv6: inside(addresses.ipv6) },
-    outside: [...addresses.ipv4, ...addresses.ipv6].flatMap((one) => problemOf(one) ?? []),
+    outside: [...addresses.ipv4, ...addresses.ipv6].flatMap((address) => problemOf(address) ?? []),
   }
 }
 
@@ -118,7 +119,7 @@ function isByName({ family, check, connectTo }: ProbeTarget): boolean {
 export function listUnprobedAliases(
   configuration: Configuration,
   aliases: ReadonlyMap<number, ExpandedAlias>,
-): readonly Unprobed[] {
+): readonly UnprobedEndpoint[] {
   return [...boundAliases(configuration)].flatMap(([row, { team, unchecked }]) => {
     const { endpoint, service: index } = unchecked.alias
     const service = configuration.services[index]!.name

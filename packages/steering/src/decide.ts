@@ -2,7 +2,7 @@ import { BUCKETS } from './answers/client-bucket.ts'
 import type { ClientClass } from './client-map.ts'
 import type { Cohort, Decision } from './decision.ts'
 import { listLeftOut } from './explain/left-out.ts'
-import { type Findings, type SteeringQuestion, writeTrace } from './explain/trace.ts'
+import { type StageResults, type SteeringQuestion, writeTrace } from './explain/trace.ts'
 import type { HealthTable } from './health/health-table.ts'
 import { evaluateFamily } from './pools/evaluate-family.ts'
 import { evaluateTogether } from './pools/evaluate-together.ts'
@@ -20,7 +20,7 @@ import type { Family, Service } from './service.ts'
  * every server, at any time, whatever the order of the endpoints in the file. It draws nothing: the decision contains the shares,
  * and the caller picks a variant for each query with its own random number.
  *
- *   candidates, eligible, panic ... readPools         the pools of this family, each with its condition in the client's view;
+ *   candidates, eligible, panic ... readPoolStates    the pools of this family, each with its condition in the client's view;
  *                                                     a pool that is a service is decided first, by this same function
  *   tier .......................... splitTiers        the policy's steps put the pools into tiers, most preferred first
  *   tier .......................... chooseEndpoints   the best basis that some tier has: up, standby, flapping, unknown, ...
@@ -50,7 +50,7 @@ export function decide(
 }
 
 /** The cohorts of the buckets before `end`. Those that leave a site may come to one with a smaller partial drain. */
-function splitCohorts(question: SteeringQuestion, findings: Findings, end: number): readonly Cohort[] {
+function splitCohorts(question: SteeringQuestion, findings: StageResults, end: number): readonly Cohort[] {
   const drainedFrom = nextPartialDrain(findings, question)
   const decision = explained(question, { ...findings, outcome: { ...findings.outcome, dependsOnClient: true } })
   const staying = { start: bucketsOfPercent(drainedFrom), end, decision }
@@ -59,11 +59,11 @@ function splitCohorts(question: SteeringQuestion, findings: Findings, end: numbe
   return [...splitCohorts(leaving, rampUp(leaving, evaluate), staying.start), staying]
 }
 
-function evaluate(question: SteeringQuestion): Findings {
+function evaluate(question: SteeringQuestion): StageResults {
   return keepShares(question, evaluateOnce)
 }
 
-function evaluateOnce(question: SteeringQuestion): Findings {
+function evaluateOnce(question: SteeringQuestion): StageResults {
   const isTogether = question.service.missingFamily === 'same_site'
   return isTogether ? evaluateTogether(question, decideIn) : evaluateFamily(question, decideIn)
 }
@@ -75,7 +75,7 @@ function decideIn(question: SteeringQuestion, nested: Service): Decision {
 }
 
 /** Makes a decision of the results of the stages. An answer without addresses counts as a variant only if other variants have addresses. */
-function explained(question: SteeringQuestion, findings: Findings): Decision {
+function explained(question: SteeringQuestion, findings: StageResults): Decision {
   const { outcome } = findings
   if (outcome.variants.length === 0 || outcome.variants.some(({ endpoints }) => endpoints.length > 0)) {
     return new ExplainedDecision(question, findings)
@@ -99,9 +99,9 @@ class ExplainedDecision implements Decision {
   readonly dependsOnClient: boolean
   readonly validUntil: number
   readonly #question: SteeringQuestion
-  readonly #findings: Findings
+  readonly #findings: StageResults
 
-  constructor(question: SteeringQuestion, findings: Findings) {
+  constructor(question: SteeringQuestion, findings: StageResults) {
     const { outcome } = findings
     this.variants = outcome.variants
     this.empty = outcome.empty

@@ -7,7 +7,14 @@
 
 export { answerLength, wholeAnswer } from './answers/circle.ts'
 export { BUCKETS, bucketOf, bucketSeed, FINE_BUCKETS } from './answers/client-bucket.ts'
-export { type Move, movesBetween, NOBODY, type Outcome, outcomeOf, outcomeOfVariant } from './answers/outcome.ts'
+export {
+  type ClientMove,
+  type DecisionOutcome,
+  movesBetween,
+  NOBODY,
+  outcomeOfDecision,
+  outcomeOfVariant,
+} from './answers/outcome.ts'
 export { losesWeights, shuffledShares } from './answers/shuffled-shares.ts'
 export { type ClientClass, type ClientMap, DEFAULT_AREA, SPECIAL_CLASS, UNPLACED } from './client-map.ts'
 export { decide } from './decide.ts'
@@ -77,9 +84,9 @@ export {
 export { isCandidate, sumWeights } from './health/pool-state.ts'
 export { mixHash } from './mix-hash.ts'
 export { poolsAfter, reachPools } from './policies/fences.ts'
-export { type PoolFailure, type PoolHealth, poolFailure, poolHealth, presentState } from './pool-health.ts'
+export { type PoolFailure, type PoolHealth, poolFailure, poolHealth, presentPoolState } from './pool-health.ts'
 export { COHORT_SEED } from './pools/partial-drain.ts'
-export { createSiteShares, type SiteShares, WHOLE } from './pools/site-shares.ts'
+export { createSiteShares, type SiteShares, WHOLE_SHARE } from './pools/site-shares.ts'
 export {
   allSteps,
   type DrawKind,

@@ -3,7 +3,7 @@ import { wholeAnswer } from './answers/circle.ts'
 import { UNPLACED } from './client-map.ts'
 import { decide } from './decide.ts'
 import type { Decision } from './decision.ts'
-import { WHOLE } from './pools/site-shares.ts'
+import { WHOLE_SHARE } from './pools/site-shares.ts'
 import type { Family, Pool, Step } from './service.ts'
 import { type Fixture, fixture, placedAt, probabilities } from './testing/fixtures.ts'
 
@@ -66,7 +66,7 @@ describe('a large pool', () => {
 
   test('keeps its shares when a full site sends clients to it', () => {
     const { service, health } = fixture({ a: many(300), b: many(1000) }, { answers: 1, capacity: true })
-    const keeps = Uint16Array.of(0x8000, WHOLE)
+    const keeps = Uint16Array.of(0x8000, WHOLE_SHARE)
     const firsts = probabilities(decide(service, 'ipv4', UNPLACED, health, { keeps, takes: keeps }), 'first')
     expectEach(firsts, 'a', 300, 0.5 / 300, 1e-4)
     expectEach(firsts, 'b', 1000, 0.5 / 1000, 1e-4)

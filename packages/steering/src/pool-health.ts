@@ -6,10 +6,10 @@ import {
   type PoolQuestion,
   type PoolState,
   poolCondition,
-  readPools,
+  readPoolStates,
   readPresent,
 } from './health/pool-state.ts'
-import { allOf, countNeverUp } from './health/sort-by-health.ts'
+import { countNeverUp, endpointsByRank } from './health/sort-by-health.ts'
 import type { Family, Pool, Service } from './service.ts'
 
 /** What the checks say about one pool in the global view. */
@@ -44,7 +44,7 @@ export function poolHealth(service: Service, health: HealthTable): readonly Pool
     const avoided = families.filter(isAvoided)
     if (avoided.length === 0) return { state: 'ok', shortage }
     if (avoided.every((state) => isUndecided(state, service))) return { state: 'undecided', shortage }
-    const present = FAMILIES.map((family) => presentState({ service, family, view: 0, health }, position))
+    const present = FAMILIES.map((family) => presentPoolState({ service, family, view: 0, health }, position))
     return { state: poolFailure(pool, present) === undefined ? 'avoided' : 'failed', shortage }
   })
 }
@@ -56,7 +56,10 @@ export type PoolFailure = 'down' | 'small'
  * Whether a pool has failed by the present results. Undefined if that is open: endpoints that have no verdict, or that an operator
  * keeps out, have not failed.
  */
-export function presentState(question: Omit<PoolQuestion, 'ramped'>, position: number): PoolFailure | 'ok' | undefined {
+export function presentPoolState(
+  question: Omit<PoolQuestion, 'ramped'>,
+  position: number,
+): PoolFailure | 'ok' | undefined {
   const state = readPresent(question, position)
   if (state === undefined || state.condition === 'ok' || state.condition === 'passive') return state && 'ok'
   const { pool, healthy, inService, drained, forcedDown } = state
@@ -66,7 +69,7 @@ export function presentState(question: Omit<PoolQuestion, 'ramped'>, position: n
   const hasDead =
     inService.disputed.length + inService.down.length + inService.unreachable.length + inService.unready.length > 0
   const open = inService.unknown.length + (hasDead ? 0 : countNeverUp(inService))
-  return isTooFew(pool, healthy + open + allOf(drained).length + forcedDown.length) ? 'small' : undefined
+  return isTooFew(pool, healthy + open + endpointsByRank(drained).length + forcedDown.length) ? 'small' : undefined
 }
 
 /** Whether a pool would have enough of its weight up if the endpoints without a verdict were up. */
@@ -75,8 +78,11 @@ function mayHaveShare({ inService }: PoolState, { panic }: Service): boolean {
   return condition === 'ok' || condition === 'passive'
 }
 
-/** The worst failure of a pool, by the `presentState` of each family. */
-export function poolFailure(pool: Pool, states: readonly ReturnType<typeof presentState>[]): PoolFailure | undefined {
+/** The worst failure of a pool, by the `presentPoolState` of each family. */
+export function poolFailure(
+  pool: Pool,
+  states: readonly ReturnType<typeof presentPoolState>[],
+): PoolFailure | undefined {
   if (states.includes('down')) return 'down'
   return states.includes('small') || lacksMinimum(pool) ? 'small' : undefined
 }
@@ -97,7 +103,7 @@ function isUndecided(state: PoolState, service: Service): boolean {
 }
 
 function readGlobal(service: Service, family: Family, health: HealthTable): readonly PoolState[] {
-  return readPools({ service, family, view: 0, health, ramped: 0 }, (nested) =>
+  return readPoolStates({ service, family, view: 0, health, ramped: 0 }, (nested) =>
     decide(nested, family, UNPLACED, health),
   )
 }

@@ -121,7 +121,7 @@ describe('with keys', () => {
     for (const [key, keys] of [
       [before, trusted.get(AMS)!],
       [after, trusted.get(AMS)!],
-      [after, trusted.get(AMS)!.filter((one) => one !== old)],
+      [after, trusted.get(AMS)!.filter((key) => key !== old)],
     ] as const) {
       privateKeys.set(AMS, key)
       trusted = new Map([...trusted, [AMS, keys]])

@@ -1,5 +1,5 @@
 /** The version of an entry. */
-export interface Version {
+export interface EntryVersion {
   /** Grows with every start of the writer, and when another process has written under its name. Entries call it `life`. */
   readonly incarnation: number
   /** Grows with every write within an incarnation. */
@@ -7,18 +7,18 @@ export interface Version {
 }
 
 /** Whether the first version of an entry is later than the second. */
-export function isNewer(a: Version, b: Version): boolean {
+export function isNewerVersion(a: EntryVersion, b: EntryVersion): boolean {
   return a.incarnation === b.incarnation ? a.beat > b.beat : a.incarnation > b.incarnation
 }
 
 /** The content of an entry, and its JSON from there to the end. */
-export interface Body {
+export interface EntryBody {
   readonly body: unknown
   readonly tail: Buffer | undefined
 }
 
 /** What a writer writes at each beat. */
-export interface Beat extends Version, Body {
+export interface Beat extends EntryVersion, EntryBody {
   /** Epoch milliseconds at which its process started. */
   readonly start: number
   /** Versions of the writer's parts, by name. */
@@ -26,7 +26,7 @@ export interface Beat extends Version, Body {
 }
 
 /** A larger piece of content that changes less often than the beat. */
-export interface EntryPart extends Body {
+export interface EntryPart extends EntryBody {
   readonly incarnation: number
   readonly part: number
   /** The format in which the body was written. `body` is upgraded already. */
@@ -45,7 +45,7 @@ export const FORMAT = 1
 export const NEWER_FORMAT = 'it has a newer format than this version of windrose reads'
 
 /** Reads a beat, or returns a sentence that says why it is not one. `like` are known beats whose body this one may repeat. */
-export function readBeat(json: Buffer, like: readonly Body[]): Beat | string {
+export function readBeat(json: Buffer, like: readonly EntryBody[]): Beat | string {
   return readEntry(json, like, ({ life: incarnation, beat, start, parts, more }, published) => {
     if (!isCount(incarnation) || !isCount(beat) || typeof start !== 'number' || !isObject(parts)) return undefined
     // Stored beats may list some of their parts in `more`.
@@ -71,14 +71,14 @@ type Fields = Readonly<Record<string, unknown>>
  * Parses a beat or a part. Most beats repeat the last body of their writer, and most servers want the same targets probed. So a body that
  * is already known is reused, and only the short head is parsed.
  */
-function readEntry<T extends Body, Like extends Body>(
+function readEntry<T extends EntryBody, Like extends EntryBody>(
   json: Buffer,
   like: readonly Like[],
-  read: (fields: Fields, published: Body, same?: Like) => T | undefined,
+  read: (fields: Fields, published: EntryBody, same?: Like) => T | undefined,
 ): T | string {
   const at = json.indexOf(BODY)
   const tail = at < 0 ? undefined : json.subarray(at)
-  const same = tail && like.find((one) => one.tail?.equals(tail))
+  const same = tail && like.find((known) => known.tail?.equals(tail))
   const head = same && parseFields(`${json.toString('utf8', 0, at)}}`)
   const known = typeof head === 'object' ? read(head, { body: same!.body, tail }, same) : undefined
   if (known !== undefined) return known

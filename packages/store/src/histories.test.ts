@@ -64,7 +64,7 @@ class History {
     if (what === 'restart') this.start(i, process)
     if (what === 'restart without memory') this.start(i, undefined)
     if (what === 'restart on empty stores with a clock that is behind' && process) {
-      for (const one of this.world.memories) one.empty()
+      for (const memory of this.world.memories) memory.empty()
       this.start(i, process, { startedAt: 1_000_000 - this.world.now })
     }
     if (what === 'stop') this.running.delete(i)

@@ -12,9 +12,10 @@ export { changeUser } from './redis/change-user.ts'
 export { openRedis } from './redis/open-redis.ts'
 export { ADMINISTRATOR_ACL, agentAcl, ownKeysAcl, STORE_LIMITS, STORE_MEMORY, serverAcl } from './redis/redis-acl.ts'
 export { storeAccessProblem } from './redis/redis-login.ts'
-export { type Visit, type Visitor, visitRedis } from './redis/visit-redis.ts'
+export { type RedisVisit, type RedisVisitor, visitRedis } from './redis/visit-redis.ts'
 export { Replicator, type ReplicatorMemory, type StoreProblem } from './replicator.ts'
-export type { Clearing, GrowingSet, Instruction } from './sets/growing-set.ts'
+export { formatIdRange, idOfNumber, readIdRanges } from './sets/id-ranges.ts'
+export type { Clearing, Instruction, TwoPhaseSet } from './sets/two-phase-set.ts'
 export {
   EMPTY_SET,
   foldCleared,
@@ -25,6 +26,5 @@ export {
   listPlanned,
   mergeSets,
   tidySet,
-} from './sets/growing-set.ts'
-export { formatRange, idOfNumber, readRanges } from './sets/id-ranges.ts'
+} from './sets/two-phase-set.ts'
 export { CONNECTING, type ReadValue, type Store, type StoreEntry, type StoreLink } from './store.ts'

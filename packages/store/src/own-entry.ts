@@ -4,31 +4,31 @@ import {
   type Beat,
   type BodyUpgrades,
   type EntryPart,
+  type EntryVersion,
   FORMAT,
-  isNewer,
+  isNewerVersion,
   NEWER_FORMAT,
   readBeat,
   readPart,
-  type Version,
 } from './entry.ts'
 import type { EntrySigner } from './entry-signer.ts'
 import type { Predecessor } from './predecessor.ts'
 import type { ReadValue, StoreEntry } from './store.ts'
 
 /** The state of this process's entry in one store. */
-export interface OwnPlace {
+export interface OwnStoreState {
   /** The last version that this process wrote there. */
-  written: Version
+  written: EntryVersion
   octets: Buffer | undefined
   readonly parts: Map<string, Uint8Array>
   /** The version that another process wrote there under the same name. */
-  other: Version | undefined
+  other: EntryVersion | undefined
   /** Whether the store has an entry of a newer format under this name. */
   isNewerFormat: boolean
 }
 
 /** The state of a store that this process has not written to yet. */
-export function newOwnPlace(): OwnPlace {
+export function createOwnStoreState(): OwnStoreState {
   return {
     written: { incarnation: 0, beat: 0 },
     octets: undefined,
@@ -57,7 +57,7 @@ export class OwnEntry {
   #beat = 0
   #hasName = false
   /** Another process that wrote under this name, and when it was seen. `writes`: how often its entry has grown. */
-  #other: (Version & { readonly at: number; readonly writes: number }) | undefined
+  #other: (EntryVersion & { readonly at: number; readonly writes: number }) | undefined
 
   constructor(
     key: string,
@@ -134,7 +134,7 @@ export class OwnEntry {
   }
 
   /** Checks what a store has under this name. `asked` is what this process had written when the read began. */
-  check(place: OwnPlace, asked: Pick<OwnPlace, 'written' | 'octets'>, value: ReadValue, now: number): void {
+  check(place: OwnStoreState, asked: Pick<OwnStoreState, 'written' | 'octets'>, value: ReadValue, now: number): void {
     const octets = value instanceof Uint8Array ? value : undefined
     place.isNewerFormat = false
     if (octets !== undefined && (place.octets?.equals(octets) || asked.octets?.equals(octets))) return
@@ -143,28 +143,28 @@ export class OwnEntry {
     const found = typeof entry === 'string' ? undefined : entry
     const isOwn = found?.start === this.#start
     // The store was emptied or restored, or another process wrote to it: the parts may be lost too.
-    if (!isOwn || isNewer(asked.written, found)) place.parts.clear()
+    if (!isOwn || isNewerVersion(asked.written, found)) place.parts.clear()
     if (found === undefined || isOwn) return
-    const isAbove = isNewer(found, { incarnation: this.#incarnation, beat: this.#beat })
+    const isAbove = isNewerVersion(found, { incarnation: this.#incarnation, beat: this.#beat })
     if (isAbove) this.#riseAbove(found.incarnation)
     if (found.start === this.#predecessor.start) {
       if (isAbove && this.#hasName) this.#predecessor.noteRise(now)
       if (!this.#predecessor.isRival) return
     }
-    const grows = place.other !== undefined && isNewer(found, place.other)
+    const grows = place.other !== undefined && isNewerVersion(found, place.other)
     place.other = found
     if (this.#hasName) {
       if (!isAbove || found.start > this.#start) return
       this.#hasName = false
       this.#other = { ...found, at: now, writes: ALIVE_WRITES }
-    } else if (this.#other === undefined || isNewer(found, this.#other)) {
+    } else if (this.#other === undefined || isNewerVersion(found, this.#other)) {
       // A version that is already known was copied by other servers, and does not show that its writer is alive.
       this.#other = { ...found, at: now, writes: (this.#other?.writes ?? 0) + Number(grows) }
     }
   }
 
   /** The entries that a store lacks: parts first, then the beat that names them. */
-  write(place: OwnPlace, now: number): readonly StoreEntry[] {
+  write(place: OwnStoreState, now: number): readonly StoreEntry[] {
     // Parts expire. And after a change of keys, new processes know only the new key.
     const { signer } = this.#signer
     if (now - this.#partsSignedAt > PARTS_MS || signer !== this.#partsSigner) this.#dropSignedParts(now)

@@ -1,5 +1,13 @@
 import { BEAT_MS, readWriterKey, SILENCE_MS } from '@windrose/system'
-import { type Beat, type BodyUpgrades, type EntryPart, isNewer, NEWER_FORMAT, readBeat, readPart } from './entry.ts'
+import {
+  type Beat,
+  type BodyUpgrades,
+  type EntryPart,
+  isNewerVersion,
+  NEWER_FORMAT,
+  readBeat,
+  readPart,
+} from './entry.ts'
 import type { EntrySigner } from './entry-signer.ts'
 import type { PeerEntry } from './peer-entry.ts'
 import type { ReadValue, StoreEntry } from './store.ts'
@@ -105,10 +113,12 @@ export class PeerEntries {
     const beat = typeof read === 'string' ? undefined : read
     const missingUntil = before?.missingUntil ?? new Map()
     cache.set(key, { octets, beat, isNewerFormat: read === NEWER_FORMAT, polledAt: now, changedAt: now, missingUntil })
-    if (octets === undefined || beat === undefined || (known !== undefined && !isNewer(beat, known))) return undefined
+    if (octets === undefined || beat === undefined || (known !== undefined && !isNewerVersion(beat, known)))
+      return undefined
     // An entry that is seen for the first time may be old, from a process that is gone.
     const isRecent = before?.beat !== undefined && now - before.polledAt <= this.#options.recentMs
-    const receivedAt = isRecent && isNewer(beat, before.beat) ? now : (known?.receivedAt ?? Number.NEGATIVE_INFINITY)
+    const receivedAt =
+      isRecent && isNewerVersion(beat, before.beat) ? now : (known?.receivedAt ?? Number.NEGATIVE_INFINITY)
     return this.#learn(key, octets, beat, receivedAt, now)
   }
 
@@ -172,16 +182,16 @@ export class PeerEntries {
     const awaited: string[] = []
     for (const [key, known] of this.#received) {
       if (only?.includes(key) === false) continue
-      const sight = cache.get(key)
+      const cached = cache.get(key)
       // Writers that reach the store write there within a beat.
-      if (sight === undefined || sight.isNewerFormat || now - sight.changedAt < BEAT_MS / 2) continue
-      const found = sight.beat
+      if (cached === undefined || cached.isNewerFormat || now - cached.changedAt < BEAT_MS / 2) continue
+      const found = cached.beat
       const isMissing = found === undefined && now - known.receivedAt < CARRY_MS
       // Readers take a change for a sign of life, so the last entry of a silent writer does not replace an older one.
       const isBehind =
         found !== undefined &&
         now - known.receivedAt < SILENCE_MS &&
-        isNewer(known, { incarnation: found.incarnation, beat: found.beat + 1 })
+        isNewerVersion(known, { incarnation: found.incarnation, beat: found.beat + 1 })
       if (!isMissing && !isBehind) continue
       // Write parts before the beat that names them.
       if (this.#awaitsParts(known, now)) {
@@ -198,7 +208,7 @@ export class PeerEntries {
       const copied = [...known.parts].filter(([, part]) => part.incarnation === known.incarnation)
       const beat = { ...known, versions: new Map(copied.map(([name, { part }]) => [name, part])) }
       // `changedAt` stays, because a copy is no sign that the writer reaches the store.
-      cache.set(key, { ...sight, octets: known.octets, beat, polledAt: now, missingUntil: new Map() })
+      cache.set(key, { ...cached, octets: known.octets, beat, polledAt: now, missingUntil: new Map() })
     }
     return { entries, unknown, awaited }
   }

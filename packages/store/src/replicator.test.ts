@@ -397,7 +397,7 @@ describe('parts that not every process knows', () => {
     for (const drained of ['fra', 'iad', 'sin']) {
       a.replicator.publishPart('overrides', { drained })
       await world.beats(8, a, old, c, d)
-      expect([c, d].map((one) => part(one, AMS, 'overrides'))).toEqual([{ drained }, { drained }])
+      expect([c, d].map((reader) => part(reader, AMS, 'overrides'))).toEqual([{ drained }, { drained }])
     }
   })
 

@@ -19,7 +19,7 @@ import { PeerEntries, type StoreCache } from './peer-entries.ts'
 import type { PeerEntry } from './peer-entry.ts'
 import { Predecessor } from './predecessor.ts'
 import type { Store } from './store.ts'
-import { type SessionContext, StoreSession } from './store-session.ts'
+import { StoreSession, type StoreSessionContext } from './store-session.ts'
 
 export interface ReplicatorOptions {
   readonly self: EntryWriter
@@ -117,7 +117,7 @@ export class Replicator {
         this.#report({ event: 'entry_refused', key, message: `${key} is ignored: ${problem}` }),
     })
     this.#entries.recall(remembered?.entries ?? {}, clock.monotonicMs())
-    const context: SessionContext = {
+    const context: StoreSessionContext = {
       ...{ key: this.#key, isAgent, own: this.#own, entries: this.#entries, clock, onReceived, onOwnPart, mayWrite },
       isOfFleet,
       maxOctets: (part) => this.#maxOctets(part),
@@ -247,7 +247,7 @@ export class Replicator {
     )
   }
 
-  #members(): ReturnType<SessionContext['members']> {
+  #members(): ReturnType<StoreSessionContext['members']> {
     const trusted = this.#options.trust?.()
     const members = [...(trusted?.keys() ?? [])]
     return {

@@ -1,11 +1,11 @@
 import { BEAT_MS, SILENCE_MS, Throttle, type Timing } from '@windrose/system'
-import { newOwnPlace, type OwnEntry } from './own-entry.ts'
+import { createOwnStoreState, type OwnEntry } from './own-entry.ts'
 import type { PeerEntries, StoreCache } from './peer-entries.ts'
 import type { PeerEntry } from './peer-entry.ts'
 import { CONNECTING, type ReadValue, type Store } from './store.ts'
 
 /** What all sessions of one process share. */
-export interface SessionContext {
+export interface StoreSessionContext {
   /** The writer key of this process. */
   readonly key: string
   /** Whether the process is an agent, which reads little and copies no entries between stores. */
@@ -32,10 +32,10 @@ export interface SessionContext {
 /** The work of one process with one store. A store that hangs does not delay the other sessions. */
 export class StoreSession {
   readonly #store: Store
-  readonly #context: SessionContext
+  readonly #context: StoreSessionContext
   /** What the store contained at the last read. */
   readonly cache: StoreCache = new Map()
-  readonly #place = newOwnPlace()
+  readonly #place = createOwnStoreState()
   readonly #hinted = new Set<string>()
   readonly #pollHinted: Throttle
   /** Number of beats for which hints may have been missed, because this process or the connection is new. */
@@ -49,7 +49,7 @@ export class StoreSession {
   #isReadingParts = false
   #isReturning = false
 
-  constructor(store: Store, context: SessionContext) {
+  constructor(store: Store, context: StoreSessionContext) {
     this.#store = store
     this.#context = context
     this.#pollHinted = new Throttle(context.clock, HINT_MS, () => void this.#followHints())
@@ -101,7 +101,8 @@ export class StoreSession {
   /** Whether a server's entry has a newer format. What it holds is unknown, so the store counts as lost, and not as empty. */
   get #hasNewerServer(): boolean {
     return (
-      this.isOwnEntryNewer || this.cache.entries().some(([key, one]) => one.isNewerFormat && key.startsWith('server:'))
+      this.isOwnEntryNewer ||
+      this.cache.entries().some(([key, entry]) => entry.isNewerFormat && key.startsWith('server:'))
     )
   }
 

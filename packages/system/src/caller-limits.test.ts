@@ -1,13 +1,13 @@
 import fc from 'fast-check'
-import { authorInTeam, findOverflow, teamOfAuthor, Usage } from './caller-limits.ts'
+import { authorInTeam, findOverflow, SharedUsage, teamOfAuthor } from './caller-limits.ts'
 
-function takeAll(usage: Usage, caller: string, limit: number): number {
+function takeAll(usage: SharedUsage, caller: string, limit: number): number {
   while (usage.findOveruse('seats', caller, 1, limit) === undefined) usage.add('seats', caller, 1)
   return usage.of('seats', caller)
 }
 
 test('a caller that takes all it can leaves half of the limit to the next one', () => {
-  const usage = new Usage()
+  const usage = new SharedUsage()
   expect(['a', 'b', 'c'].map((caller) => takeAll(usage, caller, 100))).toEqual([100, 50, 25])
   expect(usage.findOveruse('seats', 'c', 1, 100)).toBe(
     'too many seats: this caller would have 26, and its limit is 25 (100, less half of the 150 of other callers)',
@@ -22,7 +22,7 @@ test('callers get all that fits into the limit together, and never twice the lim
   const requests = fc.array(fc.tuple(fc.constantFrom('a', 'b', 'c', 'd'), fc.integer({ min: 1, max: 60 })))
   await fc.assert(
     fc.property(requests, (all) => {
-      const usage = new Usage()
+      const usage = new SharedUsage()
       let total = 0
       for (const [caller, amount] of all) {
         if (usage.findOveruse('seats', caller, amount, 100) === undefined) {
@@ -46,7 +46,7 @@ test('the overflow is the last items of the callers that hold the most', () => {
 })
 
 test('more members of a team get no more of a limit, and push out nobody else', () => {
-  const usage = new Usage()
+  const usage = new SharedUsage()
   const members = ['a', 'b'].map((name) => authorInTeam(name, 'shop'))
   takeAll(usage, members[0], 100)
   expect(usage.findOveruse('seats', members[1], 1, 100)).toContain('would have 101')

@@ -30,18 +30,18 @@ export function teamOfAuthor(author: string): string | undefined {
 }
 
 /** Whose part of a shared limit an author takes. The members of a team share one part, so more tokens bring no more. */
-export function holderOf(author: string): string {
+export function limitHolderOf(author: string): string {
   const team = teamOfAuthor(author)
   return team === undefined ? author : authorInTeam('', team)
 }
 
 /** How much each caller holds of resources that all share. The name of a resource is a plural, such as `endpoints in web/fra`. */
-export class Usage {
+export class SharedUsage {
   readonly #amounts = new Map<string, number>()
 
   /** A negative amount gives back. */
   add(resource: string, caller: string, amount: number): void {
-    for (const key of [resource, keyOf(resource, caller)]) {
+    for (const key of [resource, usageKey(resource, caller)]) {
       const sum = (this.#amounts.get(key) ?? 0) + amount
       if (sum === 0) this.#amounts.delete(key)
       else this.#amounts.set(key, sum)
@@ -49,7 +49,7 @@ export class Usage {
   }
 
   of(resource: string, caller: string): number {
-    return this.#amounts.get(keyOf(resource, caller)) ?? 0
+    return this.#amounts.get(usageKey(resource, caller)) ?? 0
   }
 
   /** The most that the caller may hold now. */
@@ -68,8 +68,8 @@ export class Usage {
   }
 }
 
-function keyOf(resource: string, caller: string): string {
-  return `${resource}\n${holderOf(caller)}`
+function usageKey(resource: string, caller: string): string {
+  return `${resource}\n${limitHolderOf(caller)}`
 }
 
 /**
@@ -85,7 +85,7 @@ export function findOverflow<T>(
   const sums = new Map<string, number>()
   let total = 0
   const ranked = items.map((item) => {
-    const caller = holderOf(callerOf(item))
+    const caller = limitHolderOf(callerOf(item))
     const size = sizeOf(item)
     const sum = (sums.get(caller) ?? 0) + size
     sums.set(caller, sum)

@@ -22,7 +22,7 @@ export function decodeKeepingOctets(octets: Uint8Array): string {
 export function escapeOctets({ buffer, byteOffset, length }: Uint8Array): string {
   return Buffer.from(buffer, byteOffset, length)
     .toString('latin1')
-    .replace(/[\x80-\xff]/g, (one) => String.fromCharCode(0xdc00 + one.charCodeAt(0)))
+    .replace(/[\x80-\xff]/g, (character) => String.fromCharCode(0xdc00 + character.charCodeAt(0)))
 }
 
 /** Whether the octets begin with a byte order mark of UTF-16. */

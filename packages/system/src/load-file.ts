@@ -1,7 +1,7 @@
 import { type Clock, within } from './host/clock.ts'
 import type { Disk } from './host/disk.ts'
 import { isDiskHang } from './host/guard-disk.ts'
-import { kindOf, type ReadProblem, reasonOf, tooLarge } from './read-regular-file.ts'
+import { describeFileError, describeFileKind, type ReadProblem, tooLarge } from './read-regular-file.ts'
 import { secretOfFile, TEXT_OCTETS_MAX, textOfFile } from './read-text.ts'
 
 /*
@@ -10,7 +10,7 @@ import { secretOfFile, TEXT_OCTETS_MAX, textOfFile } from './read-text.ts'
 
 /** Like `readRegularFile`. Never rejects. */
 export function loadRegularFile(disk: Disk, path: string, octetsMax: number): Promise<Uint8Array | ReadProblem> {
-  return load(disk, path, octetsMax).catch((error) => ({ problem: reasonOf(error), code: error.code }))
+  return load(disk, path, octetsMax).catch((error) => ({ problem: describeFileError(error), code: error.code }))
 }
 
 /** Like `readText`, but refuses a pipe. Rejects with an error of the disk. */
@@ -25,7 +25,7 @@ export async function loadSecret(disk: Disk, path: string): Promise<string> {
 
 async function load(disk: Disk, path: string, octetsMax: number): Promise<Uint8Array | ReadProblem> {
   const info = await disk.stat(path)
-  if (!info.isFile()) return { problem: kindOf(info) }
+  if (!info.isFile()) return { problem: describeFileKind(info) }
   const octets = info.size > octetsMax ? undefined : await disk.read(path)
   return octets === undefined || octets.length > octetsMax ? tooLarge(octetsMax) : octets
 }

@@ -15,12 +15,14 @@ export interface ReadProblem {
  */
 export function readRegularFile(path: string, octetsMax: number): Uint8Array | ReadProblem {
   try {
-    if (!statSync(path).isFile()) return { problem: kindOf(statSync(path)) }
+    if (!statSync(path).isFile()) return { problem: describeFileKind(statSync(path)) }
     // The file may have been replaced since the check: open it without blocking, and check again.
     using file = ownDescriptor(openSync(path, constants.O_RDONLY | (constants.O_NONBLOCK ?? 0)))
-    return fstatSync(file.fd).isFile() ? readOpenFile(file.fd, octetsMax) : { problem: kindOf(statSync(path)) }
+    return fstatSync(file.fd).isFile()
+      ? readOpenFile(file.fd, octetsMax)
+      : { problem: describeFileKind(statSync(path)) }
   } catch (error) {
-    return { problem: reasonOf(error), code: (error as NodeJS.ErrnoException).code }
+    return { problem: describeFileError(error), code: (error as NodeJS.ErrnoException).code }
   }
 }
 
@@ -43,7 +45,7 @@ export function readOpenFile(descriptor: number, octetsMax: number): Uint8Array 
 }
 
 /** Moves the octets of a large file into shared memory, so that threads can pass them on at no cost. */
-export function shared(octets: Uint8Array): Uint8Array {
+export function toSharedMemory(octets: Uint8Array): Uint8Array {
   if (octets.length < SHARED_OCTETS_MIN || octets.buffer instanceof SharedArrayBuffer) return octets
   const copy = new Uint8Array(new SharedArrayBuffer(octets.length))
   copy.set(octets)
@@ -53,7 +55,7 @@ export function shared(octets: Uint8Array): Uint8Array {
 const SHARED_OCTETS_MIN = 256 << 10
 
 /** Why something that is not a regular file cannot be read. */
-export function kindOf(found: Partial<Stats>): string {
+export function describeFileKind(found: Partial<Stats>): string {
   if (found.isDirectory?.()) return 'it is a folder'
   const kind = found.isFIFO?.() ? 'a pipe' : found.isSocket?.() ? 'a socket' : 'a device'
   return `it is ${kind}, expected a regular file`
@@ -66,7 +68,7 @@ export function tooLarge(octetsMax: number): ReadProblem {
 }
 
 /** Why a file or folder cannot be read, from an error of node:fs. */
-export function reasonOf(error: unknown): string {
+export function describeFileError(error: unknown): string {
   const { code, message } = error as { readonly code?: string; readonly message?: string }
   return REASONS[code ?? ''] ?? message ?? String(error)
 }

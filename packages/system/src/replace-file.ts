@@ -14,7 +14,7 @@ import { dirname } from 'node:path'
 import { threadId } from 'node:worker_threads'
 
 /** The new content of a file, while it is written. */
-export interface Draft {
+export interface FileDraft {
   /** Adds to the end. */
   writeFile(content: string | Uint8Array): Promise<void>
   /** Overwrites from this offset on. */
@@ -30,7 +30,7 @@ export interface Draft {
  */
 export async function replaceFile(
   file: string,
-  write: (draft: Draft) => Promise<void>,
+  write: (draft: FileDraft) => Promise<void>,
   mode = 0o666,
   signal?: AbortSignal,
 ): Promise<void> {

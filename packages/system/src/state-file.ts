@@ -2,7 +2,7 @@ import { createHash, hash } from 'node:crypto'
 import type { Disk } from './host/disk.ts'
 import { isDiskHang } from './host/guard-disk.ts'
 import type { Log } from './log.ts'
-import type { Draft } from './replace-file.ts'
+import type { FileDraft } from './replace-file.ts'
 
 /** What a state file holds. Another program may have written it, so its reader checks the values. */
 export type SavedContent = Readonly<Record<string, unknown>>
@@ -179,7 +179,7 @@ function isOvertaken(read: NonNullable<Read>, checksums: readonly string[]): boo
   return checksums.some((checksum, i) => checksum !== '' && checksum !== recorded[i])
 }
 
-async function writeChecked(draft: Draft, content: object): Promise<void> {
+async function writeChecked(draft: FileDraft, content: object): Promise<void> {
   const hash = createHash('sha256')
   await draft.writeFile(`${UNKNOWN_DIGEST}\n`)
   for (const piece of inPieces(content)) {

@@ -6,15 +6,15 @@
 
 export { asFailure, CommandFailure, ExitCode } from './exit-code.ts'
 export {
-  age,
   foreignLines,
-  numberTable,
+  formatAgeBetween,
+  formatColumns,
+  formatNumberTable,
   ownStyles,
   paint,
   print,
   printJson,
   printNote,
-  table,
   visible,
   withForeignTexts,
 } from './output.ts'

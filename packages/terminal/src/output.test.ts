@@ -1,5 +1,5 @@
 import fc from 'fast-check'
-import { paint, print, printJson, printNote, table, withForeignTexts } from './output.ts'
+import { formatColumns, paint, print, printJson, printNote, withForeignTexts } from './output.ts'
 
 function captured(write: () => void): string {
   const texts: string[] = []
@@ -21,7 +21,7 @@ test('escapes, line breaks and marks of direction in the texts of others are sho
   const { name } = withForeignTexts({ name: ODD })
   expect(captured(() => print(`by ${name}\nnext`))).toBe(`by ${SHOWN}\nnext\n`)
   expect(captured(() => printNote(name))).toBe(`${SHOWN}\n`)
-  expect(captured(() => print(table(['NAME', 'X'], [[ODD, 'x']])))).toBe(
+  expect(captured(() => print(formatColumns(['NAME', 'X'], [[ODD, 'x']])))).toBe(
     `${'NAME'.padEnd(SHOWN.length)}  X\n${SHOWN}  x\n`,
   )
 })
@@ -44,10 +44,10 @@ test('JSON has no raw control character, and a program reads the original text f
     unit: fc.oneof(fc.constantFrom(...ODD, '\\', '"'), fc.string({ unit: 'binary', maxLength: 1 })),
   })
   await fc.assert(
-    fc.property(text, (one) => {
-      const shown = captured(() => printJson(withForeignTexts([one])))
+    fc.property(text, (drawn) => {
+      const shown = captured(() => printJson(withForeignTexts([drawn])))
       expect(shown.replaceAll('\n', '')).not.toMatch(/[\p{Cc}\p{Bidi_Control}]/u)
-      expect(JSON.parse(shown)).toEqual([one])
+      expect(JSON.parse(shown)).toEqual([drawn])
     }),
   )
 })

@@ -81,7 +81,7 @@ const OWN_ESCAPE = `\ufdd0${NONCE}\ufdd0`
 const FOREIGN_BREAK = `\ufdd1${NONCE}\ufdd1`
 
 /** Formats rows under headings, with columns as wide as their widest cell. Styles do not count. */
-export function table(headings: readonly string[], given: readonly (readonly string[])[]): string {
+export function formatColumns(headings: readonly string[], given: readonly (readonly string[])[]): string {
   const rows = given.map((row) => row.map(foreignText))
   const widths = headings.map((heading, i) =>
     rows.reduce((max, row) => Math.max(max, width(row[i] ?? '')), width(heading)),
@@ -101,12 +101,12 @@ function width(text: string): number {
 }
 
 /** The time between two times of the API: `12 s`, `5 min`, `3 h`, `9 d`. */
-export function age(since: string, now: string): string {
+export function formatAgeBetween(since: string, now: string): string {
   return formatAge(Date.parse(now) - Date.parse(since))
 }
 
 /** A table with right-aligned numbers in all columns except the first, and those after the column `last`. */
-export function numberTable(
+export function formatNumberTable(
   headings: readonly string[],
   rows: readonly (readonly string[])[],
   last: number = Number.POSITIVE_INFINITY,
@@ -116,5 +116,5 @@ export function numberTable(
   const [heads, ...cells] = lines.map((line) =>
     line.map((cell, column) => (column === 0 || column > last ? cell : cell.padStart(widths[column]!))),
   )
-  return table(heads!, cells)
+  return formatColumns(heads!, cells)
 }

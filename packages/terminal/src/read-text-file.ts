@@ -1,4 +1,4 @@
-import { readText, reasonOf, streamText } from '@windrose/system'
+import { describeFileError, readText, streamText } from '@windrose/system'
 import { CommandFailure, type ExitCode } from './exit-code.ts'
 import { surroundings } from './surroundings.ts'
 
@@ -7,7 +7,7 @@ export function readTextFile(file: string): string {
   try {
     return readText(file)
   } catch (error) {
-    throw new CommandFailure(`cannot read ${file}: ${reasonOf(error)}`)
+    throw new CommandFailure(`cannot read ${file}: ${describeFileError(error)}`)
   }
 }
 
@@ -16,6 +16,9 @@ export async function* streamTextFile(file: string, code: ExitCode): AsyncGenera
   try {
     yield* streamText(file, surroundings())
   } catch (error) {
-    throw new CommandFailure(`cannot read ${file} (${(error as NodeJS.ErrnoException).code ?? reasonOf(error)})`, code)
+    throw new CommandFailure(
+      `cannot read ${file} (${(error as NodeJS.ErrnoException).code ?? describeFileError(error)})`,
+      code,
+    )
   }
 }

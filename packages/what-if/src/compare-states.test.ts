@@ -5,7 +5,7 @@ import type { SimulationBody } from '@windrose/api'
 import { composeMmdb } from '@windrose/geo'
 import { readPrefix } from '@windrose/ip'
 import { Geographies } from '@windrose/snapshot'
-import { createSiteShares, WHOLE } from '@windrose/steering'
+import { createSiteShares, WHOLE_SHARE } from '@windrose/steering'
 import { realMachine } from '@windrose/system'
 import { CLOCK } from './clock.ts'
 import { type PresentState, presentFromFile } from './compare-states.ts'
@@ -33,7 +33,7 @@ beforeAll(async () => {
   const read = await presentFromFile(join(folder, 'windrose.yaml'), new Geographies(realMachine), 0)
   if ('refusal' in read) throw new Error(read.refusal)
   const shares = createSiteShares(2)
-  shares.keeps[0] = WHOLE / 4
+  shares.keeps[0] = WHOLE_SHARE / 4
   present = { ...read, shares }
 })
 afterAll(() => rmSync(folder, { recursive: true }))
@@ -45,7 +45,7 @@ async function simulate(kill: readonly string[]): Promise<SimulationBody> {
 }
 
 const share = (body: SimulationBody, when: 'before' | 'after', site: string): number =>
-  body.services[0]!.ipv4[when].find((one) => one.site === site)?.share ?? 0
+  body.services[0]!.ipv4[when].find((part) => part.site === site)?.share ?? 0
 
 test('clients that a full site sends away are counted at the other site, before and after', async () => {
   const body = await simulate([])

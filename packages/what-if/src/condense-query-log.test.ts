@@ -11,12 +11,12 @@ const query = fc.record({
 })
 
 const FORMATS = {
-  words: (queries) => queries.map((one) => Object.values(one).join(' ')).join('\n'),
-  'JSON lines': (queries) => queries.map((one) => JSON.stringify({ ...one, note: '}"{' })).join('\n'),
-  'a JSON array': (queries) => JSON.stringify(queries.map((one) => ({ ...one, more: { note: '}"{' } }))),
+  words: (queries) => queries.map((query) => Object.values(query).join(' ')).join('\n'),
+  'JSON lines': (queries) => queries.map((query) => JSON.stringify({ ...query, note: '}"{' })).join('\n'),
+  'a JSON array': (queries) => JSON.stringify(queries.map((query) => ({ ...query, more: { note: '}"{' } }))),
   'an indented array': (queries) => JSON.stringify(queries, null, 2),
-  'indented objects': (queries) => queries.map((one) => JSON.stringify(one, null, 2)).join('\n'),
-  'CSV without a header': (queries) => queries.map((one) => Object.values(one).join(',')).join('\n'),
+  'indented objects': (queries) => queries.map((query) => JSON.stringify(query, null, 2)).join('\n'),
+  'CSV without a header': (queries) => queries.map((query) => Object.values(query).join(',')).join('\n'),
   'CSV of a spreadsheet': (queries) =>
     `"Client";Notes;Query Name;Type\n${queries.map(({ name, type, client }) => `${client};"a; b";"${name}";${type}\n;;;\n`).join('')}`,
   'columns with tabs': (queries) =>
@@ -52,7 +52,7 @@ test('a log has the same queries in every format, in pieces of any size, and whe
 
 test('a condensed log keeps the first line of each query, and the time from the first to the last', async () => {
   const lines = ['a 100', 'a 160', 'b 130']
-    .map((one) => one.split(' '))
+    .map((line) => line.split(' '))
     .map(([name, time]) => `{"name":"${name}","time":${time}}\n`)
   const { queries } = readQueryLog((await condenseQueryLog(lines)).text)
   expect(queries.map(({ line, count, timeMs }) => [line, count, timeMs])).toEqual([

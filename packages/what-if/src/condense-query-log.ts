@@ -33,7 +33,7 @@ export async function condenseQueryLog(
     for (const query of queries) {
       span.first = Math.min(span.first, query.timeMs ?? span.first)
       span.last = Math.max(span.last, query.timeMs ?? span.last)
-      const key = keyOf(query)
+      const key = queryKey(query)
       const known = groups.get(key)
       if (known !== undefined) known.count += query.count
       else if (isTaken(key)) groups.set(key, { line: query.line, count: query.count })
@@ -54,7 +54,7 @@ export async function condenseQueryLog(
   return { text: lines.join(''), oneIn, bad: reader.bad, badLeftOut: reader.badLeftOut }
 }
 
-function keyOf({ qname, qtype, client, resolver }: RecordedQuery): string {
+function queryKey({ qname, qtype, client, resolver }: RecordedQuery): string {
   const fields = {
     name: formatName(qname),
     type: formatRtype(qtype),

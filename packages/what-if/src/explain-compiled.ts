@@ -1,4 +1,4 @@
-import { type AreaExplanationBody, ExplainRequest, type ExplanationBody, readRequest } from '@windrose/api'
+import { type AreaExplanationBody, ExplainRequest, type ExplanationBody, parseRequest } from '@windrose/api'
 import { createTable } from '@windrose/fleet'
 import { buildSnapshot, compileEverything, Geographies } from '@windrose/snapshot'
 import { fillHealth, UP } from '@windrose/steering'
@@ -8,18 +8,18 @@ import { presentFromFile, type WhatIfRefusal } from './compare-states.ts'
 import { DatabaseReaders, explainQuestion } from './explain.ts'
 import type { AreaQuestion } from './explain-area/explain-area.ts'
 import { runExplainArea } from './explain-area/run-explain-area.ts'
-import { questionOf } from './explain-request.ts'
+import { questionOfRequest } from './explain-request.ts'
 
 /** Explains an answer with every endpoint up. */
 export async function explainCompiled(
   file: string,
   request: ExplainRequest,
 ): Promise<ExplanationBody | AreaExplanationBody | WhatIfRefusal> {
-  const read = readRequest(ExplainRequest, request)
+  const read = parseRequest(ExplainRequest, request)
   if ('problem' in read) return read
   const { name } = read.value
   if (name === undefined) return { problem: 'name missing: expected a domain name' }
-  const question = questionOf(read.value, name)
+  const question = questionOfRequest(read.value, name)
   if ('area' in question) return explainAreaCompiled(file, question)
   const compiled = await compileEverything(realMachine, { file })
   if ('refusal' in compiled) return compiled

@@ -22,7 +22,7 @@ import {
   type SiteShares,
   type Step,
   type Verdict,
-  WHOLE,
+  WHOLE_SHARE,
 } from '@windrose/steering'
 import { realMachine } from '@windrose/system'
 import type { PresentState, WhatIfRefusal } from './compare-states.ts'
@@ -70,7 +70,7 @@ export async function explainPast(
   return { ...explanation, past: { at: new Date(nowMs).toISOString(), notes: unknown } }
 }
 
-interface Then {
+interface PastConfiguration {
   readonly compiled: PresentState['compiled']
   readonly problems: readonly string[]
 }
@@ -79,7 +79,7 @@ interface Then {
 async function compileThen(
   { compiled: present, nowMs, aliases, added = [] }: PresentState,
   files: FileContents | undefined,
-): Promise<Then | CompileRefusal> {
+): Promise<PastConfiguration | CompileRefusal> {
   const geographies = new Geographies(realMachine, nowMs)
   geographies.know(present.geography)
   const problems: string[] = []
@@ -100,10 +100,10 @@ async function compileThen(
 function sharesOf(sites: readonly { readonly name: string }[], known: PastState['shares']): SiteShares {
   const shares = createSiteShares(sites.length)
   for (const [name, keeps, takes] of known) {
-    const site = sites.findIndex((one) => one.name === name)
+    const site = sites.findIndex((candidate) => candidate.name === name)
     if (site < 0) continue
-    shares.keeps[site] = Math.round(keeps * WHOLE)
-    shares.takes[site] = Math.round(takes * WHOLE)
+    shares.keeps[site] = Math.round(keeps * WHOLE_SHARE)
+    shares.takes[site] = Math.round(takes * WHOLE_SHARE)
   }
   return shares
 }

@@ -4,7 +4,7 @@ import type { ClientQuestion } from './explain.ts'
 import type { AreaQuestion } from './explain-area/explain-area.ts'
 
 /** The question of a client, or of all clients of an area. `qname` is the requested name, or the default one. */
-export function questionOf(
+export function questionOfRequest(
   { type: qtype, client, resolver, classes = 10, code }: ParsedInput<'GET /api/v1/explain'>,
   qname: Name,
 ): ClientQuestion | AreaQuestion {

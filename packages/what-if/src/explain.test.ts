@@ -88,7 +88,9 @@ test.each([
   const question = { name: 'near.example.org', client: '17.0.1.0/24' }
   const { names, response } = (await explainFromFile(file, question)) as ExplanationBody
   const { decision, picked } = names[0]!
-  expect(decision!.variants.map((one) => [one.endpoints.length, one.more])).toEqual(Array(count).fill([listed, more]))
+  expect(decision!.variants.map((variant) => [variant.endpoints.length, variant.more])).toEqual(
+    Array(count).fill([listed, more]),
+  )
   expect(picked!.buckets).toBe(262_144)
   const answered = response.answers.map((record) => `sorry/ham/${record.split(' ').at(-1)}`)
   expect(picked!.endpoints.slice(0, answered.length)).toEqual(answered)

@@ -208,11 +208,11 @@ function explainedDecision(
     service: service.name,
     ...(explained && { clientClass: explained }),
     ...(scope === undefined ? {} : { scope }),
-    decision: { ...printDecision(decision), trace: [...remarks, ...network, ...decision.trace] },
+    decision: { ...toDecisionBody(decision), trace: [...remarks, ...network, ...decision.trace] },
     ...(cohort && { cohort: { first: cohort.start, share: (cohort.end - cohort.start) / BUCKETS } }),
     ...explainHealth(decided, known.snapshot),
     ...(variant === undefined ? {} : { variant }),
-    ...(picked === undefined ? {} : { picked: printPick(picked, decision) }),
+    ...(picked === undefined ? {} : { picked: toPickBody(picked, decision) }),
   }
 }
 
@@ -264,13 +264,13 @@ function explainClass(
   }
 }
 
-function printPick({ client, bucket, variant }: ClientPick, { variants, buckets }: Decision): PickBody {
+function toPickBody({ client, bucket, variant }: ClientPick, { variants, buckets }: Decision): PickBody {
   const endpoints = wholeAnswer(variants[variant]!).map(({ id }) => id)
   return { client: formatPrefix(client), bucket, buckets: buckets!.length, variant, endpoints }
 }
 
 /** Lists whole answers, unless that takes more than LISTED_MAX ids: their number is the square of a pool's size. */
-function printVariants(variants: Decision['variants']): DecisionBody['variants'] {
+function toVariantBodies(variants: Decision['variants']): DecisionBody['variants'] {
   const isWhole = variants.reduce((sum, variant) => sum + answerLength(variant), 0) <= LISTED_MAX
   return variants.map((variant) => {
     const endpoints = (isWhole ? wholeAnswer(variant) : variant.endpoints).map(({ id }) => id)
@@ -281,10 +281,10 @@ function printVariants(variants: Decision['variants']): DecisionBody['variants']
 
 const LISTED_MAX = 65_536
 
-function printDecision(decision: Decision): DecisionBody {
+function toDecisionBody(decision: Decision): DecisionBody {
   const { variants, pick, basis, ttl, dependsOnClient, validUntil, trace, leftOut } = decision
   return {
-    variants: printVariants(variants),
+    variants: toVariantBodies(variants),
     pick,
     ground: basis,
     ttl,

@@ -22,7 +22,7 @@ export async function simulateFromFile(file: string, request: SimulationRequest)
   // Loaded here, so that a server starts without it.
   const api = await import('@windrose/api')
   const { runSimulation } = await import('./simulate/run-simulation.ts')
-  const read = api.readRequest(api.SimulationRequest, request)
+  const read = api.parseRequest(api.SimulationRequest, request)
   if ('problem' in read) throw new StartRefused(read.problem)
   return orThrow(await runSimulation(file, read.value, CLOCK))
 }

@@ -19,7 +19,7 @@ export function readKnownTarget(text: string, known: TargetNames): ReturnType<ty
 }
 
 /** The names of a configuration that override targets can refer to. */
-export function knownNames(configuration: Configuration): TargetNames {
+export function listTargetNames(configuration: Configuration): TargetNames {
   const { sites, services, endpoints, teams = [] } = configuration
   return {
     teams: teams.map(({ name }) => name),

@@ -42,7 +42,9 @@ export function findIneffective(configuration: Configuration, referrers: Referre
   const rest = referrers.overrides.filter(({ id }) => !named.has(id))
   return [
     ...orphans,
-    ...findUnmatched(rest, [...endpointIds(configuration)], teamsIn(configuration)).map((one) => ofOverride(one)),
+    ...findUnmatched(rest, [...endpointIds(configuration)], teamsIn(configuration)).map((override) =>
+      ofOverride(override),
+    ),
   ]
 }
 
@@ -139,7 +141,7 @@ type NameKind = 'site' | 'service' | 'check' | 'team'
 function lacks(configuration: Configuration, kind: NameKind, name: string): boolean {
   if (isGlob(name)) return false
   if (kind === 'service') return serviceOf(configuration, name) === undefined
-  return !configuration[`${kind}s`]?.some((one) => one.name === name)
+  return !configuration[`${kind}s`]?.some((entry) => entry.name === name)
 }
 
 function formatLack(kind: NameKind, name: string): string {

@@ -1,5 +1,5 @@
 import type { MoveBody, SiteShareBody } from '@windrose/api'
-import { type Demand, fillSites, type MeasuredLoads } from '@windrose/guarantees'
+import { fillSites, type LoadDemand, type MeasuredLoads } from '@windrose/guarantees'
 
 /** A site with its measured load; null if it is unknown. */
 export interface LoadedSite {
@@ -32,7 +32,7 @@ export function predictLoads(
   const numbers = new Map(known.map(({ name }, number) => [name, number]))
   const staying = known.map(({ value }) => value!)
   const unknown = new Set<string | null>()
-  const demands: Demand[] = []
+  const demands: LoadDemand[] = []
   for (const { before, moves, partOf, spillsTo } of services) {
     const shares = new Map(before.map(({ site, share }) => [site, share]))
     for (const { from, to, share } of moves) {
@@ -56,7 +56,7 @@ export function predictLoads(
 }
 
 /** The part of each site's answers that come from a service. At a site without answers, all `services` have the same. */
-export function partsOf(
+export function serviceLoadShares(
   answers: MeasuredLoads['answers'],
   services: number,
 ): (service: string, site: string) => number {

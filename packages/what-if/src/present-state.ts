@@ -8,7 +8,7 @@ import type { PresentState } from './compare-states.ts'
  * decides on answers. With `service`, only what decides on the answers of this one: the state of 100,000 endpoints takes the
  * calling thread most of a second to make and to send.
  */
-export function presentState(
+export function capturePresentState(
   { compiled, table, snapshot }: Generation,
   fleet: Pick<Fleet, 'verdicts' | 'overrides' | 'capacity' | 'endpointIndex'>,
   nowMs: number,
@@ -36,18 +36,18 @@ export function presentState(
  */
 function partFor(name: string, configuration: Configuration): Configuration {
   const { services, endpoints } = configuration
-  const service = services.find((one) => one.name === name)
+  const service = services.find((candidate) => candidate.name === name)
   const needed = new Set(endpoints.filter(({ servedBy }) => service !== undefined && servedBy.includes(service.index)))
   const [first] = needed
   if (service === undefined || first === undefined) return configuration
-  const within = new Set(needed.values().map((one) => one.service))
+  const within = new Set(needed.values().map((row) => row.service))
   const { rule } = first
-  const unchecked = (one: typeof first): typeof first => ({ ...one, targets: NO_TARGETS, rule })
+  const unchecked = (row: typeof first): typeof first => ({ ...row, targets: NO_TARGETS, rule })
   const other = unchecked(first)
   return {
     ...configuration,
-    services: services.map((one) => (within.has(one.index) ? one : service)),
-    endpoints: endpoints.map((one) => (needed.has(one) ? unchecked(one) : other)),
+    services: services.map((candidate) => (within.has(candidate.index) ? candidate : service)),
+    endpoints: endpoints.map((row) => (needed.has(row) ? unchecked(row) : other)),
     probeTargets: [],
   }
 }

@@ -136,7 +136,9 @@ class LineReader {
   }
 
   #readCells(text: string): LineFields | string | undefined {
-    const separator = [this.#separator, ';', ',', '|', '\t'].find((one) => one !== undefined && text.includes(one))
+    const separator = [this.#separator, ';', ',', '|', '\t'].find(
+      (candidate) => candidate !== undefined && text.includes(candidate),
+    )
     const words = (): string[] => text.trim().split(/\s+/)
     const cells = separator === undefined ? words() : readCells(text, separator)
     const headings = cells.map((cell) => HEADINGS.get(cell.toLowerCase().replace(/[^a-z]/g, '')))

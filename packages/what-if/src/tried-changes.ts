@@ -3,7 +3,7 @@ import type { Configuration } from '@windrose/config'
 import type { Override } from '@windrose/overrides'
 import { Verdict } from '@windrose/steering'
 import { type OverrideTarget, readPercent } from '@windrose/text'
-import { knownNames, readKnownTarget } from './known-names.ts'
+import { listTargetNames, readKnownTarget } from './known-names.ts'
 import type { AssumedVerdict } from './verdict-tables.ts'
 
 /** The changes to simulate, as assumed verdicts of checks and assumed drains. */
@@ -28,7 +28,7 @@ export function readChanges(
   configuration: Configuration,
   author = '',
 ): TriedChanges | { readonly problem: string } {
-  const known = knownNames(configuration)
+  const known = listTargetNames(configuration)
   const assumed: AssumedVerdict[] = []
   const drains: Override[] = []
   const changes: string[] = []

@@ -1,5 +1,5 @@
 import { type Configuration, teamsIn } from '@windrose/config'
-import { createTable, underOverride, viewsOf } from '@windrose/fleet'
+import { createTable, underOverride, viewVantages } from '@windrose/fleet'
 import { differInShare, matchesOverride, type Override, rankOverrides } from '@windrose/overrides'
 import type { EndpointHealth } from '@windrose/steering'
 import {
@@ -63,8 +63,8 @@ export function carryOver(
 
 /** For each view of `to`, the view of `from` with the same vantage; 0 (the global one) for new views. */
 function viewRows(from: VerdictTable, to: VerdictTable): readonly number[] {
-  const known = viewsOf(from.health)
-  return [0, ...viewsOf(to.health).map((vantage) => known.indexOf(vantage) + 1)]
+  const known = viewVantages(from.health)
+  return [0, ...viewVantages(to.health).map((vantage) => known.indexOf(vantage) + 1)]
 }
 
 /** Replaces the verdicts of some endpoints, by id. Those in `passive` must be down. */
@@ -108,10 +108,12 @@ export function underOverrides(
 ): HealthTable {
   // An assumed drain replaces a partial drain of its target, as a real one would.
   const assumed = overrides.filter(({ createdAt }) => createdAt === Number.POSITIVE_INFINITY)
-  const isReplaced = (one: Override): boolean =>
-    one.percent !== undefined && !assumed.includes(one) && assumed.some((other) => differInShare(one, other))
+  const isReplaced = (override: Override): boolean =>
+    override.percent !== undefined &&
+    !assumed.includes(override) &&
+    assumed.some((other) => differInShare(override, other))
   const overrideOf = rankOverrides(
-    overrides.filter((one) => !isReplaced(one)),
+    overrides.filter((override) => !isReplaced(override)),
     nowMs,
     teamsIn(configuration),
   )

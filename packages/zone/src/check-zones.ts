@@ -1,7 +1,7 @@
 import { formatName, isWithin, type Name, nameKey } from '@windrose/dns'
 import type { Problem } from '@windrose/text'
 import { zoneRecords } from './build/edit-zone.ts'
-import { formatPosition, refuse, sortProblems, warn } from './checks/zone-problem.ts'
+import { formatPosition, sortProblems, zoneError, zoneWarning } from './checks/zone-problem.ts'
 import { nodeCut } from './image/image.ts'
 import { findNode } from './lookup/find-node.ts'
 import { findName } from './lookup/lookup.ts'
@@ -24,7 +24,7 @@ export function checkZones(zones: readonly Zone[]): Problem[] {
       const { zone } = findName(set, owner)!
       if (zone === i) continue
       problems.push(
-        refuse(position, {
+        zoneError(position, {
           message: `the steered name ${formatName(owner)} belongs to the zone ${formatName(zones[zone]!.apex)}, which is served here too`,
           hint: 'steer it in that zone',
         }),
@@ -42,7 +42,7 @@ function checkDelegated(child: Zone, parent: Zone): Problem[] {
   if (isDelegated(parent, child.apex)) return []
   if (parent.isSigned) {
     return [
-      refuse(child.soaPosition, {
+      zoneError(child.soaPosition, {
         message: `the zone ${formatName(child.apex)} is inside ${formatName(parent.apex)}, which is signed and denies that it exists`,
         hint: `add NS records for ${formatName(child.apex)} to ${formatPosition(parent.soaPosition)}`,
       }),
@@ -52,7 +52,7 @@ function checkDelegated(child: Zone, parent: Zone): Problem[] {
   for (const { owner } of zoneRecords(parent)) if (isWithin(owner, child.apex)) shadowed++
   const lost = shadowed === 0 ? '' : `; ${shadowed} of its records are at or below that name and never answered`
   return [
-    warn(child.soaPosition, {
+    zoneWarning(child.soaPosition, {
       message: `the zone ${formatName(child.apex)} is inside ${formatName(parent.apex)}, which does not delegate it${lost}`,
       hint: `add NS records for ${formatName(child.apex)} to ${formatPosition(parent.soaPosition)}`,
     }),

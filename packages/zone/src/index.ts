@@ -12,7 +12,7 @@ export { rebuildZone, withSerial, zoneRecords } from './build/edit-zone.ts'
 export { grown } from './build/grow.ts'
 export { RrsetHash } from './build/rrset-hash.ts'
 export { checkZones } from './check-zones.ts'
-export { type Block, type BlockList, Blocks, createBlock, listBlocks } from './image/block.ts'
+export { type Block, type BlockList, BlockViews, createBlock, listBlocks } from './image/block.ts'
 export {
   apexLength,
   isSignedZone,
@@ -40,7 +40,7 @@ export {
 } from './image/image.ts'
 export type { ZoneImage } from './image/layout.ts'
 export { APEX } from './image/layout.ts'
-export { nodeName, ownerName, rdataOf, rrsetRecords } from './image/records.ts'
+export { copyRdataOf, nodeName, ownerName, rrsetRecords } from './image/records.ts'
 export { CanonicalKey } from './lookup/canonical-key.ts'
 export { findNsec } from './lookup/find-nsec.ts'
 export { hashName } from './lookup/hash-name.ts'

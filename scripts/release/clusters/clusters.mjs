@@ -52,7 +52,7 @@ export async function statusOf(site) {
 export function untilCalm(site, servers, agents = 0) {
   const look = async () => {
     const status = await statusOf(site)
-    const problems = status.problems.map((/** @type {{ message: string }} */ one) => one.message)
+    const problems = status.problems.map((/** @type {{ message: string }} */ problem) => problem.message)
     return `${status.servers.length} servers, ${status.agents.length} agents, problems: ${problems.join('; ')}`
   }
   return until(look, new RegExp(`^${servers} servers, ${agents} agents, problems: $`))

@@ -89,7 +89,7 @@ export class Guest {
   async sync(dir, deb, login) {
     const own = join(dir, 'only-ns1')
     if (!existsSync(own)) {
-      for (const name of ['gslb', 'ns1', 'operator', 'shared'].filter((one) => existsSync(join(dir, one))))
+      for (const name of ['gslb', 'ns1', 'operator', 'shared'].filter((part) => existsSync(join(dir, part))))
         cpSync(join(dir, name), join(own, name), { recursive: true })
       // Without these files, sync derives the members from the folders of machines that it finds.
       for (const name of ['members.yaml', 'format']) rmSync(join(own, 'operator', name), { force: true })

@@ -8,13 +8,13 @@ import type { Lab } from './lab.ts'
  */
 export async function followSteps(lab: Lab, printed: string, skipped: readonly string[] = []): Promise<string[]> {
   const commands: string[] = []
-  for (const step of printed.split('\n\n').filter((one) => /^\d+\. /.test(one))) {
+  for (const step of printed.split('\n\n').filter((paragraph) => /^\d+\. /.test(paragraph))) {
     const lines = step.match(/(?<=^ {5}).*/gm) ?? []
     if (/^\d+\. Add these records/.test(step)) await lab.addToParent(lines.join('\n'))
     else if (/^\d+\. Remove these records/.test(step)) await lab.removeFromParent(lines)
     else if (/^\d+\. At your registrar/.test(step)) await lab.replaceInParent(lines)
     else {
-      for (const line of lines.filter((one) => !skipped.some((text) => one.includes(text)))) {
+      for (const line of lines.filter((command) => !skipped.some((text) => command.includes(text)))) {
         // A person would confirm the plan.
         const command = line.startsWith('windrose apply') ? `${line} --yes` : line
         const output = await typeAsShown(lab.on('operator').shell, { command, shown: '...' })

@@ -167,10 +167,10 @@ export class Lab {
 
   /** Each record takes the place of those with its name and type. */
   async replaceInParent(records: readonly string[]): Promise<void> {
-    const keyOf = (line: string): string => line.replace(/\S+$/, '')
+    const linePrefix = (line: string): string => line.replace(/\S+$/, '')
     const internet = this.on('internet')
     const lines = internet.read(PARENT_ZONE).split('\n')
-    internet.write(PARENT_ZONE, lines.filter((line) => !records.map(keyOf).includes(keyOf(line))).join('\n'))
+    internet.write(PARENT_ZONE, lines.filter((line) => !records.map(linePrefix).includes(linePrefix(line))).join('\n'))
     await this.addToParent(records.join('\n'))
   }
 

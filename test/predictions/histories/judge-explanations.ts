@@ -1,5 +1,5 @@
 import assert from 'node:assert'
-import { explainHeadline, lastDecided, sitesOf } from '@windrose/messages'
+import { decidedSites, explainHeadline, lastDecided } from '@windrose/messages'
 import { ZONE } from '../world.ts'
 import { SERVICES } from './play-history.ts'
 
@@ -17,12 +17,12 @@ export function judgeExplanations(history) {
       const { overrides } = await history.get('overrides')
       for (const service of SERVICES) {
         const country = draw.pick(['FR', 'US', 'JP'])
-        const look = () => history.ask(service, 'ipv4', 256).filter((one) => one.country === country)
+        const look = () => history.ask(service, 'ipv4', 256).filter((sample) => sample.country === country)
         const explain = (client) => history.get(`explain?name=${service}.${ZONE}&client=${client}`)
         const answers = look()
         const client = draw.pick(answers)
         const area = await explain(`country:${country}`)
-        const one = await explain(client.network)
+        const explained = await explain(client.network)
         // Weights are drawn for each query, and a booking may have begun meanwhile.
         if (
           JSON.stringify(look()) !== JSON.stringify(answers) ||
@@ -32,7 +32,7 @@ export function judgeExplanations(history) {
         compareArea(area, answers)
         const isDrained = (site) =>
           overrides.some(({ target, share }) => !share && [`site:${site}`, `${service}/${site}`].includes(target))
-        compareClient(one, client, (site) => history.fleet.dead.has(site), isDrained)
+        compareClient(explained, client, (site) => history.fleet.dead.has(site), isDrained)
       }
     },
   }
@@ -55,7 +55,7 @@ function compareArea(area, answers) {
 function compareClient(body, { network, sites }, isDead, isDrained) {
   const { heading } = explainHeadline(body)
   const claim = (isTrue) => assert.ok(isTrue, `${network} gets ${sites}: "${heading}"`)
-  claim(sitesOf(lastDecided(body)).join() === sites.join() && heading.startsWith(`This client gets ${sites}`))
+  claim(decidedSites(lastDecided(body)).join() === sites.join() && heading.startsWith(`This client gets ${sites}`))
   claim(sites.every(isDead) === /which is down/.test(heading))
   if (sites.every(isDead)) SEEN.down++
   else if (sites.every(isDrained)) {

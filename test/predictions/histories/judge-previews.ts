@@ -16,7 +16,7 @@ const TOLERANCE = 0.06
 export function judgePreviews(history) {
   let told = false
   const look = () =>
-    Object.fromEntries(SERVICES.map((one) => [one, FAMILIES.map((family) => history.ask(one, family, NETWORKS))]))
+    Object.fromEntries(SERVICES.map((name) => [name, FAMILIES.map((family) => history.ask(name, family, NETWORKS))]))
   return {
     async before({ kind, request }) {
       // Other events would make it unknown what a booking meets, and one that begins or ends would change the answers.
@@ -36,13 +36,15 @@ export function judgePreviews(history) {
       const { overrides } = await history.get('overrides')
       // The dashboard offers no drain under one that is as large.
       if (
-        told.overrides.some((one) => covers(one, request) && (one.share === undefined || one.share === request.share))
+        told.overrides.some(
+          (override) => covers(override, request) && (override.share === undefined || override.share === request.share),
+        )
       )
         return
       // Of two partial drains with different targets, the larger decides alone.
-      if (overrides.some((one) => covers(one, request) && one.share > request.share)) return
+      if (overrides.some((override) => covers(override, request) && override.share > request.share)) return
       compare(history, request, told, after, overrides)
-      if (told.overrides.some((one) => covers(one, request))) return
+      if (told.overrides.some((override) => covers(override, request))) return
       SEEN.inForce++
       compare(history, request, { ...told, ...(await tell(history, request)) }, after, overrides)
     },
@@ -58,20 +60,20 @@ export function judgeBookings(history) {
       booked.push({ ...override, detours })
     },
     second() {
-      const isIn = (margin) => (one) =>
-        history.nowMs > Date.parse(one.startsAt) + margin && history.nowMs < Date.parse(one.expiresAt) - margin
+      const isIn = (margin) => (range) =>
+        history.nowMs > Date.parse(range.startsAt) + margin && history.nowMs < Date.parse(range.expiresAt) - margin
       const inForce = booked.filter(isIn(-2000))
       if (inForce.length === 0 || !inForce.every(isIn(2000))) return
       if (inForce.length > 1) SEEN.overlaps++
       for (const service of SERVICES) {
-        const isDrained = (site) => inForce.some((one) => covers(one, { target: `${service}/${site}` }))
+        const isDrained = (site) => inForce.some((override) => covers(override, { target: `${service}/${site}` }))
         const site = history
           .ask(service, 'ipv4', 4)
           .flatMap(({ sites }) => sites)
           .find(isDrained)
         if (site === undefined) continue
         const isTold = inForce.some(({ detours }) =>
-          detours.some((one) => one.service === service && one.family === 'ipv4'),
+          detours.some((detour) => detour.service === service && detour.family === 'ipv4'),
         )
         assert.ok(isTold, `clients of ${service} get ${site}, which is drained, and no booking has said so`)
       }
@@ -82,12 +84,13 @@ export function judgeBookings(history) {
 /** A pool that has just returned gets its clients back by steps. */
 function isFlapping({ outages, nowMs }) {
   return outages.some(
-    ({ site, toMs }) => nowMs - toMs < 120_000 && outages.filter((one) => one.site === site).length > 1,
+    ({ site, toMs }) => nowMs - toMs < 120_000 && outages.filter((outage) => outage.site === site).length > 1,
   )
 }
 
 const siteIn = ({ target }) => target.split(/[:/]/)[1]
-const covers = (one, request) => one.target === request.target || one.target === `site:${siteIn(request)}`
+const covers = (override, request) =>
+  override.target === request.target || override.target === `site:${siteIn(request)}`
 
 /** What the dashboard asks, and the headline that it and the command print. */
 async function tell(history, request) {
@@ -114,16 +117,22 @@ function compare(history, request, { preview, clients, text, before }, after, ov
   const claim = (isTrue, what) => assert.ok(isTrue, `${what}: "${text}" ${JSON.stringify(preview.detours)}`)
   const shares = (answers) => {
     const located = answers.filter(({ network }) => !network.includes(':'))
-    return SITE_NAMES.map((one) => located.filter(({ sites }) => sites.includes(one)).length / located.length)
+    return SITE_NAMES.map((siteName) => located.filter(({ sites }) => sites.includes(siteName)).length / located.length)
   }
   const gainers = new Set()
   for (const { service, moves } of clients.services ?? [clients]) {
     const was = shares(before[service][0])
     const is = shares(after[service][0])
-    for (const [i, one] of SITE_NAMES.entries()) {
-      const told = moves.reduce((sum, { from, to, share }) => sum + (to === one ? share : from === one ? -share : 0), 0)
-      claim(Math.abs(told - (is[i] - was[i])) < TOLERANCE, `${one} gains ${is[i] - was[i]} of ${service}, not ${told}`)
-      if (is[i] - was[i] > TOLERANCE) gainers.add(one)
+    for (const [i, siteName] of SITE_NAMES.entries()) {
+      const told = moves.reduce(
+        (sum, { from, to, share }) => sum + (to === siteName ? share : from === siteName ? -share : 0),
+        0,
+      )
+      claim(
+        Math.abs(told - (is[i] - was[i])) < TOLERANCE,
+        `${siteName} gains ${is[i] - was[i]} of ${service}, not ${told}`,
+      )
+      if (is[i] - was[i] > TOLERANCE) gainers.add(siteName)
     }
   }
   if (gainers.size > 0) SEEN.moves++
@@ -132,27 +141,31 @@ function compare(history, request, { preview, clients, text, before }, after, ov
 
   const found = preview.affected.services.flatMap((service) =>
     FAMILIES.flatMap((family, i) => {
-      const isDrained = (one) =>
-        overrides.some((drain) => drain.share === undefined && covers(drain, { target: `${service}/${one}` }))
+      const isDrained = (siteName) =>
+        overrides.some((drain) => drain.share === undefined && covers(drain, { target: `${service}/${siteName}` }))
       const was = before[service][i]
       const is = after[service][i]
       const kinds = is.flatMap(({ sites }, client) => {
         if (sites.includes(site)) return history.fleet.dead.has(site) ? [] : 'stays'
         const had = was[client].sites
         if (sites.length === 0)
-          return was.some((one) => one.country === is[client].country && one.sites.length === 0) ? [] : 'no_address'
-        return sites.some(isDrained) && !had.some((one) => one !== site && isDrained(one)) ? 'drained' : []
+          return was.some((earlier) => earlier.country === is[client].country && earlier.sites.length === 0)
+            ? []
+            : 'no_address'
+        return sites.some(isDrained) && !had.some((siteName) => siteName !== site && isDrained(siteName))
+          ? 'drained'
+          : []
       })
       return [...new Set(kinds)].map((kind) => ({ service, family, kind }))
     }),
   )
   const format = ({ service, family, kind }) => `${service} ${family} ${kind}`
   const now = preview.detours.filter(({ from }) => from === undefined)
-  for (const one of found) {
-    SEEN[one.kind]++
+  for (const finding of found) {
+    SEEN[finding.kind]++
     claim(
-      now.some((told) => format(told) === format(one)),
-      `the preview lacks ${format(one)}`,
+      now.some((told) => format(told) === format(finding)),
+      `the preview lacks ${format(finding)}`,
     )
   }
   // The database has no client at some places that the server tells apart, but every client can stay.

@@ -84,7 +84,7 @@ function judgeNow(watch, status, ended) {
     claim(isDead, 'all sites work, so nothing can fail', heading)
     const untilMs = readClock(until, status)
     const isFresh = (pool) => last.answers[pool.split('/')[0]].some(({ sites }) => sites.includes(pool.split('/')[1]))
-    for (const pool of failing.filter((one) => !isFresh(one)))
+    for (const pool of failing.filter((candidate) => !isFresh(candidate)))
       claim(last.cachedUntil[pool] < untilMs + EXACT_MS, `caches have ${pool} for longer`, heading)
   }
   if (/go to other sites/.test(heading)) {
@@ -146,7 +146,7 @@ function judgeFailovers(watch, report, availability) {
     SEEN.failover++
     if (failed === length) SEEN.shorterThanTtl++
     claim(low - slack <= failed && failed <= high + slack, `clients failed for ${failed} s`, rows[i])
-    const { costliest } = availability.services.find((one) => one.service === service.service)
+    const { costliest } = availability.services.find((row) => row.service === service.service)
     const loss = costliest.find(({ incident }) => incident === id)
     if (loss === undefined || service.outages.length > 1) continue
     SEEN.availability++
@@ -178,13 +178,13 @@ function judgeDestinations(watch, { site, now }, { service, destinations, outage
   }
   // With weights, no client has a site of its own.
   if (services[service].policy === 'weighted') return
-  for (const { left, ended } of outages.filter((one) => one.left !== null)) {
+  for (const { left, ended } of outages.filter((outage) => outage.left !== null)) {
     for (const sample of watch.between(Date.parse(left.latest) + EXACT_MS, Date.parse(ended.earliest))) {
       const near = periods.filter(({ from, to }) => sample.at > from - EXACT_MS && sample.at < to + EXACT_MS)
       const told = near.flatMap(({ moved }) => moved.map(({ to }) => to))
-      const got = [...watch.destinations(sample, service, site)].filter((one) => one !== site)
+      const got = [...watch.destinations(sample, service, site)].filter((siteName) => siteName !== site)
       if (got.length > 0) SEEN.destinations++
-      const lacking = got.filter((one) => !told.includes(one))
+      const lacking = got.filter((siteName) => !told.includes(siteName))
       claim(lacking.length === 0, `clients of ${service}/${site} got ${lacking} at ${format(sample.at)}`, destinations)
     }
   }
@@ -238,6 +238,8 @@ function judgeTimeline(watch, happened, status) {
 
 /** Whether an incident has told of all endpoints of an event. */
 function isToldOf({ at, names }, { incidents }, site) {
-  const { services } = incidents.find((one) => one.site === site && Date.parse(one.downAt) <= at + VERDICT_MS)
+  const { services } = incidents.find(
+    (incident) => incident.site === site && Date.parse(incident.downAt) <= at + VERDICT_MS,
+  )
   return names.every((name) => services.some(({ service }) => name.startsWith(`${service}/`)))
 }

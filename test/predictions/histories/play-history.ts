@@ -1,6 +1,6 @@
 import { composeMessage, parseMessage, queryMessage, Rtype, readName } from '@windrose/dns'
 import { formatAddress, readAddress } from '@windrose/ip'
-import { Draw } from '@windrose/simulator/draw'
+import { RandomStream } from '@windrose/simulator/random-stream'
 import { addressOf, neighbourOf } from '../client-answers.ts'
 import { withFleet } from '../simulated-fleet.ts'
 import { addressAt, CLIENTS, SITE_NAMES, SITES, siteOf, ZONE } from '../world.ts'
@@ -33,7 +33,7 @@ export function playHistory(configurations, seed, createJudge, { events = 8, kin
 
 /** Starts the fleet of a seed, and leaves the events to `play(history, draw)`. */
 export async function withHistory(configurations, seed, play) {
-  const draw = new Draw(`history ${seed}`)
+  const draw = new RandomStream(`history ${seed}`)
   const trial = { configurations, draw, steps: [], settings: drawSettings(draw.fork('settings')) }
   try {
     await withFleet(trial, (fleet) => play(new History(fleet), draw.fork('events')))
@@ -53,7 +53,7 @@ function drawSettings(draw) {
   const service = (policy, count, more) => {
     const ipv6Chance = draw.pick([0, 0.6, 0.6, 1])
     const pool = (site) =>
-      ['ipv4', ...(draw.chance(ipv6Chance) ? ['ipv6'] : [])].map((one) => addressAt(site, one, ++host))
+      ['ipv4', ...(draw.chance(ipv6Chance) ? ['ipv6'] : [])].map((family) => addressAt(site, family, ++host))
     const pools = Object.fromEntries(draw.some(SITE_NAMES, count).map((site) => [site, pool(site)]))
     return { policy, checks: ['up'], pools, ...more }
   }
@@ -146,13 +146,13 @@ class History {
 
   repair(site) {
     this.fleet.repair(site)
-    this.outages.findLast((one) => one.site === site).toMs = this.nowMs
+    this.outages.findLast((outage) => outage.site === site).toMs = this.nowMs
   }
 
   async undrain(target) {
     this.drained.delete(target)
     const { overrides } = await this.get('overrides')
-    for (const { id } of overrides.filter((one) => one.target === target)) await this.fleet.clear(id)
+    for (const { id } of overrides.filter((override) => override.target === target)) await this.fleet.clear(id)
   }
 
   async wait(ms) {

@@ -8,7 +8,7 @@ import type { ProbeSignal } from './probe-signal.ts'
  * Only the first outcome counts: an answer after the deadline is ignored, and so is an error after the answer. When there is a
  * result, all sockets and processes of the probe are closed.
  */
-export class Attempt {
+export class ProbeAttempt {
   readonly result: Promise<ProbeResult>
   /** What the probe waits for. It is the reason if the deadline passes: `no answer`. */
   waitingFor = 'no connection'

@@ -8,7 +8,7 @@ import {
   type Machine,
   realMachine,
 } from '@windrose/system'
-import { Allowance } from '../allowance.ts'
+import { TokenBucket } from '../token-bucket.ts'
 
 type Reading = Pick<Machine, 'clock' | 'disk'>
 
@@ -99,7 +99,7 @@ class LoadedFiles {
   readonly #read: Read
   readonly #files = new Map<
     string,
-    { readonly reads: Allowance; readonly read: () => Promise<Loaded>; result?: Loaded | Error }
+    { readonly reads: TokenBucket; readonly read: () => Promise<Loaded>; result?: Loaded | Error }
   >()
 
   constructor(clock: Reading['clock'], read: Read) {
@@ -109,7 +109,7 @@ class LoadedFiles {
 
   load(name: string): Promise<unknown> | undefined {
     const file = this.#files.get(name) ?? {
-      reads: new Allowance(READS_BURST, READ_MS),
+      reads: new TokenBucket(READS_BURST, READ_MS),
       read: freshOrLast<Loaded>(this.#clock, (last) => this.#read(name, last)),
     }
     const now = this.#clock.monotonicMs()

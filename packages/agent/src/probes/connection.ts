@@ -1,6 +1,6 @@
 import { connect, isIP, type Socket } from 'node:net'
 import type { CheckCommon, PortCheck, ProbeResult } from '@windrose/health'
-import type { Attempt } from './attempt.ts'
+import type { ProbeAttempt } from './attempt.ts'
 import { endWithError } from './error-reason.ts'
 import type { Probing } from './probing.ts'
 import { type Connection, startTls, type TlsRequest } from './tls/connection.ts'
@@ -62,7 +62,7 @@ export function hasUsableSource({ attempt, address }: Probing, { sourceAddress }
 
 /** Ends a probe successfully, but as degraded if there is a warning about its connection. */
 export function succeedWith(
-  attempt: Attempt,
+  attempt: ProbeAttempt,
   reason: string,
   { concern }: Pick<Connection, 'concern'>,
   { degraded = false, ...more }: Partial<Pick<ProbeResult, 'degraded' | 'load' | 'isPassive'>> = {},

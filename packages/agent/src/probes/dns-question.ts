@@ -17,7 +17,7 @@ import type { DnsCheck } from '@windrose/health'
  * The query of a check (RFC 1035 section 4.1), without EDNS. `id` is its transaction id, 0 to 65535. Throws if the name is
  * invalid.
  */
-export function composeQuestion(check: DnsCheck, id: number): Buffer {
+export function composeCheckQuery(check: DnsCheck, id: number): Buffer {
   const { edns: _, ...query } = queryMessage({ ...questionOf(check), id })
   return Buffer.from(composeMessage({ ...query, rd: check.recursionDesired }))
 }
@@ -60,17 +60,17 @@ function asksFor({ questions: [question], rcode }: Message, check: DnsCheck): bo
 
 function missingAnswer({ answers }: Message, { qtype, expectAnswers = [] }: DnsCheck): string | undefined {
   const rtype = rtypeOf(qtype)!
-  const there = new Set(answers.filter((rr) => rr.rtype === rtype).map(({ rdata }) => spell(rtype, rdata)))
+  const there = new Set(answers.filter((rr) => rr.rtype === rtype).map(({ rdata }) => comparableRdata(rtype, rdata)))
   return expectAnswers.find((wanted) => {
     // A TXT record may be configured without quotes, because its strings are joined anyway.
     const text = qtype === 'TXT' && !wanted.startsWith('"') ? JSON.stringify(wanted) : wanted
     const { records } = readMasterFile({ file: '', origin: ROOT, text: `. 0 IN ${qtype} ${text}` })
-    return records[0] === undefined || !there.has(spell(rtype, records[0].rdata))
+    return records[0] === undefined || !there.has(comparableRdata(rtype, records[0].rdata))
   })
 }
 
 /** A text that is equal for equal rdata: names in lower case, the strings of a TXT record joined. */
-function spell(rtype: number, rdata: Uint8Array): string {
+function comparableRdata(rtype: number, rdata: Uint8Array): string {
   if (rtype !== rtypeOf('TXT')) return canonicalRdata(rtype, rdata).toHex()
   let joined = ''
   for (let at = 0; at < rdata.length; at += 1 + rdata[at]!)

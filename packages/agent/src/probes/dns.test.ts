@@ -7,7 +7,7 @@ import dns2 from 'dns2'
 import fc from 'fast-check'
 import { createAuthority } from '../testing/certificates.ts'
 import { expectFailure, runProbe, useServers } from '../testing/served.ts'
-import { checkResponse, composeQuestion } from './dns-question.ts'
+import { checkResponse, composeCheckQuery } from './dns-question.ts'
 
 const { Packet } = dns2
 const { listen, serve, untilNoSockets } = useServers()
@@ -242,12 +242,12 @@ describe('DNS responses', () => {
   const check = { ...asking, port: 53 } as unknown as DnsCheck
 
   test('a response to another question is refused', () => {
-    const other = answer(composeQuestion({ ...check, qname: 'example.org', qtype: 'TXT' }, 5))
+    const other = answer(composeCheckQuery({ ...check, qname: 'example.org', qtype: 'TXT' }, 5))
     expect(checkResponse(other, check, 5)).toEqual({ kind: 'bad', reason: 'the response does not match the query' })
   })
 
   test('a response of any octets is parsed without throwing', async () => {
-    const good = answer(composeQuestion(check, 5))
+    const good = answer(composeCheckQuery(check, 5))
     await fc.assert(
       fc.property(
         fc.nat(good.length),

@@ -2,9 +2,9 @@ import { randomInt } from 'node:crypto'
 import type { Socket } from 'node:net'
 import { exchangeUdp, FrameReader, frameMessage, type NoResponse } from '@windrose/dns-client'
 import type { DnsCheck } from '@windrose/health'
-import type { Attempt } from './attempt.ts'
+import type { ProbeAttempt } from './attempt.ts'
 import { hasUsableSource, openConnection, succeedWith } from './connection.ts'
-import { checkResponse, composeQuestion } from './dns-question.ts'
+import { checkResponse, composeCheckQuery } from './dns-question.ts'
 import { endWithError } from './error-reason.ts'
 import type { Probing } from './probing.ts'
 import { type Connection, tlsRequestOf } from './tls/connection.ts'
@@ -12,7 +12,7 @@ import { type Connection, tlsRequestOf } from './tls/connection.ts'
 /** Sends one query without retries. A lost datagram counts as a failure; the check's `fall` decides how many are tolerated. */
 export function probeDns(probing: Probing, check: DnsCheck): void {
   const id = randomInt(65_536)
-  const question = composeQuestion(check, id)
+  const question = composeCheckQuery(check, id)
   if (check.transport === 'udp') askOverUdp(probing, check, question, id)
   else {
     const tls = check.tls === undefined ? undefined : tlsRequestOf(check.tls, undefined, probing)
@@ -45,7 +45,7 @@ function askOverUdp(probing: Probing, check: DnsCheck, question: Buffer, id: num
 }
 
 function checkReply(
-  attempt: Attempt,
+  attempt: ProbeAttempt,
   response: Buffer,
   check: DnsCheck,
   id: number,
@@ -58,7 +58,7 @@ function checkReply(
 
 const NO_CONNECTION: Pick<Connection, 'concern'> = { concern: undefined }
 
-function readMessages(attempt: Attempt, socket: Socket, onMessage: (message: Buffer) => void): void {
+function readMessages(attempt: ProbeAttempt, socket: Socket, onMessage: (message: Buffer) => void): void {
   const frames = new FrameReader()
   socket.on('data', (octets: Buffer) => {
     for (const message of frames.read(octets)) onMessage(message)

@@ -1,4 +1,4 @@
-import { Attempt } from './attempt.ts'
+import { ProbeAttempt } from './attempt.ts'
 import { endWithError } from './error-reason.ts'
 
 test.each([
@@ -12,13 +12,13 @@ test.each([
   ['EADDRNOTAVAIL', 'inconclusive', 'the prober has no local address or port for the connection'],
   ['EPERM', 'inconclusive', 'the prober\u2019s machine forbids the connection'],
 ])('%s ends a probe as %s: %s', async (code, outcome, reason) => {
-  const attempt = new Attempt(1000, new AbortController().signal)
+  const attempt = new ProbeAttempt(1000, new AbortController().signal)
   endWithError(attempt, Object.assign(new Error('in the error\u2019s own words'), { code }))
   expect(await attempt.result).toMatchObject({ outcome, reason })
 })
 
 test('only the first result of a probe counts, and resources added later are released at once', async () => {
-  const attempt = new Attempt(1000, new AbortController().signal)
+  const attempt = new ProbeAttempt(1000, new AbortController().signal)
   let released = 0
   attempt.onEnd(() => released++)
   attempt.fail('first')

@@ -1,8 +1,8 @@
 import type { FailureKind } from '@windrose/health'
-import type { Attempt } from './attempt.ts'
+import type { ProbeAttempt } from './attempt.ts'
 
 /** Ends a probe with a readable reason for an error: as failed, or as inconclusive if the error is on the agent's side. */
-export function endWithError(attempt: Attempt, error: unknown): void {
+export function endWithError(attempt: ProbeAttempt, error: unknown): void {
   const { code = '', message = '' } = error as { code?: string; message?: string }
   const own = OWN_TROUBLE.get(code)
   if (own !== undefined) attempt.giveUp(own)

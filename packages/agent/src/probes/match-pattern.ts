@@ -1,12 +1,12 @@
 import { createContext, Script } from 'node:vm'
 import type { PassiveBody } from '@windrose/health'
-import type { Attempt } from './attempt.ts'
+import type { ProbeAttempt } from './attempt.ts'
 
 /**
  * Whether a regular expression matches anywhere in a text. Some patterns take extremely long on some texts: after 100 ms the
  * attempt ends as inconclusive, and the pattern is not tried again for a minute.
  */
-export function matchPattern(attempt: Attempt, pattern: string, text: string, where: string): boolean {
+export function matchPattern(attempt: ProbeAttempt, pattern: string, text: string, where: string): boolean {
   try {
     if ((slowUntil.get(pattern) ?? 0) <= performance.now()) {
       Object.assign(context, { pattern, text })
@@ -22,7 +22,7 @@ export function matchPattern(attempt: Attempt, pattern: string, text: string, wh
 }
 
 /** Whether a target has sent what a passive one sends. Ends the attempt if the pattern takes too long. */
-export function matchPassive(attempt: Attempt, { body, bodyMatches }: PassiveBody, sent: Buffer): boolean {
+export function matchPassive(attempt: ProbeAttempt, { body, bodyMatches }: PassiveBody, sent: Buffer): boolean {
   if (body !== undefined && !sent.includes(body)) return false
   return bodyMatches === undefined || matchPattern(attempt, bodyMatches, sent.toString('utf8'), 'the body')
 }

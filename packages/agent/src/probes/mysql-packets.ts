@@ -72,7 +72,7 @@ function readPacket(octets: Buffer): Buffer | MysqlError | Unreadable {
 }
 
 /** A packet with its length and sequence number. */
-export function composePacket(number: number, payload: Buffer): Buffer {
+export function composeMysqlPacket(number: number, payload: Buffer): Buffer {
   const header = Buffer.alloc(HEADER_LENGTH)
   header.writeUIntLE(payload.length, 0, 3)
   header[3] = number
@@ -80,15 +80,15 @@ export function composePacket(number: number, payload: Buffer): Buffer {
 }
 
 /** The packet SSLRequest. The TLS handshake follows it. */
-export const TLS_REQUEST: Buffer = composePacket(1, composeCapabilities(true))
+export const TLS_REQUEST: Buffer = composeMysqlPacket(1, composeCapabilities(true))
 
 /** The packet COM_QUIT. */
-export const QUIT: Buffer = composePacket(0, Buffer.from([1]))
+export const QUIT: Buffer = composeMysqlPacket(0, Buffer.from([1]))
 
 /** The packet HandshakeResponse41 for a user without a password. */
-export function composeLogin(user: string, isTls: boolean): Buffer {
+export function composeMysqlLogin(user: string, isTls: boolean): Buffer {
   const account = Buffer.from(`${user}\0\0mysql_native_password\0`)
-  return composePacket(isTls ? 2 : 1, Buffer.concat([composeCapabilities(isTls), account]))
+  return composeMysqlPacket(isTls ? 2 : 1, Buffer.concat([composeCapabilities(isTls), account]))
 }
 
 function composeCapabilities(isTls: boolean): Buffer {

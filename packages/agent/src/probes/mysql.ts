@@ -1,10 +1,10 @@
 import { DEFAULT_DATABASE_USER, type MysqlCheck } from '@windrose/health'
 import { printableText } from '@windrose/text'
-import type { Attempt } from './attempt.ts'
+import type { ProbeAttempt } from './attempt.ts'
 import { openConnection, succeedWith } from './connection.ts'
 import {
-  composeLogin,
-  composePacket,
+  composeMysqlLogin,
+  composeMysqlPacket,
   type MysqlError,
   parseMysqlGreeting,
   parseMysqlReply,
@@ -48,7 +48,7 @@ const HOST_IS_BLOCKED = 1129
 
 /** Calls `onDone` when the server has accepted or refused the user. */
 function logIn(
-  attempt: Attempt,
+  attempt: ProbeAttempt,
   connection: Connection,
   { user = DEFAULT_DATABASE_USER }: MysqlCheck,
   isTls: boolean,
@@ -60,7 +60,7 @@ function logIn(
   readStream(attempt, socket, (received) => {
     let reply = parseMysqlReply(received.subarray(answered))
     while (reply.kind === 'challenge') {
-      socket.write(composePacket(reply.number + 1, reply.answer))
+      socket.write(composeMysqlPacket(reply.number + 1, reply.answer))
       answered += reply.length
       reply = parseMysqlReply(received.subarray(answered))
     }
@@ -71,10 +71,10 @@ function logIn(
     else if (reply.code === TOO_MANY_CONNECTIONS) endWithRefusal(attempt, reply)
     else onDone(connection)
   })
-  socket.write(composeLogin(user, isTls))
+  socket.write(composeMysqlLogin(user, isTls))
 }
 
-function endWithRefusal(attempt: Attempt, { code, message }: MysqlError): void {
+function endWithRefusal(attempt: ProbeAttempt, { code, message }: MysqlError): void {
   const reason = `the server says ${code}: ${printableText(message)}`
   // The server refuses the prober's address. It may serve all others.
   if (code === HOST_IS_BLOCKED) attempt.giveUp(reason)

@@ -1,7 +1,7 @@
 import type { Socket } from 'node:net'
 import type { PostgresCheck } from '@windrose/health'
 import { printableText } from '@windrose/text'
-import type { Attempt } from './attempt.ts'
+import type { ProbeAttempt } from './attempt.ts'
 import { openConnection, succeedWith } from './connection.ts'
 import type { Probing } from './probing.ts'
 import { readStream } from './read-stream.ts'
@@ -21,7 +21,7 @@ export function probePostgres(probing: Probing, check: PostgresCheck): void {
   })
 }
 
-function requestTls(attempt: Attempt, socket: Socket, onGranted: () => void): void {
+function requestTls(attempt: ProbeAttempt, socket: Socket, onGranted: () => void): void {
   attempt.waitingFor = 'no answer'
   const onClose = () => attempt.fail('connection closed before an answer', 'closed')
   socket.once('close', onClose)
@@ -43,7 +43,7 @@ function startUp({ attempt }: Probing, connection: Connection, check: PostgresCh
   connection.socket.write(composeStartup({ user, ...(database === undefined ? {} : { database }) }))
 }
 
-function checkReply(attempt: Attempt, connection: Connection, answer: PostgresAnswer): void {
+function checkReply(attempt: ProbeAttempt, connection: Connection, answer: PostgresAnswer): void {
   if (answer.kind === 'authentication') succeedWith(attempt, 'accepts connections', connection)
   else if (answer.kind === 'foreign') attempt.fail(NOT_POSTGRES)
   else if (answer.kind === 'error') {

@@ -1,5 +1,5 @@
 import type { ProbedCheck, ProbeResult, ProbeTarget } from '@windrose/health'
-import { Attempt } from './attempt.ts'
+import { ProbeAttempt } from './attempt.ts'
 import { probeCommand } from './command.ts'
 import { openConnection, succeedWith } from './connection.ts'
 import { probeDns } from './dns.ts'
@@ -32,7 +32,7 @@ export async function probe(
   const loading = surroundings.localFiles.load(check)
   if (loading !== undefined) await loading
   const run = (own: ProbeHooks, host?: string): Promise<ProbeResult> => {
-    const attempt = new Attempt(check.timeoutMs, signal, surroundings.lostMs, surroundings.busyMs)
+    const attempt = new ProbeAttempt(check.timeoutMs, signal, surroundings.lostMs, surroundings.busyMs)
     begin(attempt, target, check, surroundings, own, host).catch((error: Error) =>
       attempt.giveUp(`cannot run the probe: ${error.message}`),
     )
@@ -42,7 +42,7 @@ export async function probe(
 }
 
 async function begin(
-  attempt: Attempt,
+  attempt: ProbeAttempt,
   { address: name, family, connectTo, site, owner }: ProbeTarget,
   check: ProbedCheck,
   surroundings: ProbeSurroundings,

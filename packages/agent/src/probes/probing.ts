@@ -1,5 +1,5 @@
 import type { ProbeResult } from '@windrose/health'
-import type { Attempt } from './attempt.ts'
+import type { ProbeAttempt } from './attempt.ts'
 import type { CheckFiles } from './check-files.ts'
 import type { ResolveName } from './resolve-name.ts'
 import type { HandshakeGate } from './tls/handshake-gate.ts'
@@ -7,7 +7,7 @@ import type { TrustStore } from './tls/trust-store.ts'
 
 /** A running probe, as passed to the code for each type of check. */
 export interface Probing extends ProbeHooks {
-  readonly attempt: Attempt
+  readonly attempt: ProbeAttempt
   /** The IP address that this probe connects to. */
   readonly address: string
   /** The endpoint as configured: an address, or the host name that was resolved to `address`. */
@@ -44,7 +44,7 @@ export interface ProbeHooks {
   /** Whether the probes before this one may have used up a limit of the origin. */
   readonly followsBurst?: boolean
   /** The kept connection, for checks with `keep_connection`. */
-  readonly reuse?: Reuse | undefined
+  readonly reuse?: ConnectionReuse | undefined
   /** The earlier results, for checks with `impliedHosts`. */
   readonly earlier?: EarlierResults | undefined
   /** The name that passed before a restart or a change of timing. It counts while `earlier` has no success. */
@@ -66,7 +66,7 @@ export interface EarlierResults {
 }
 
 /** Passes an open connection from one probe to the next. */
-export interface Reuse {
+export interface ConnectionReuse {
   /** The connection to use in place of a new one. */
   readonly idle: IdleConnection | undefined
   /** The probe sets this if its connection can take another request. */

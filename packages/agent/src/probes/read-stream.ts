@@ -1,5 +1,5 @@
 import type { Socket } from 'node:net'
-import type { Attempt } from './attempt.ts'
+import type { ProbeAttempt } from './attempt.ts'
 
 /**
  * The most octets that are read before an answer. Protocols with small messages never send more than this before their answer. If a server
@@ -11,7 +11,7 @@ const STREAM_LIMIT = 65_536
  * Collects what a server sends, and calls `onOctets` with everything received so far whenever more arrives, until the attempt
  * ends. The probe fails if the server closes the connection or sends too much. Returns a function that stops reading.
  */
-export function readStream(attempt: Attempt, socket: Socket, onOctets: (received: Buffer) => void): () => void {
+export function readStream(attempt: ProbeAttempt, socket: Socket, onOctets: (received: Buffer) => void): () => void {
   let received = Buffer.alloc(0)
   const onData = (octets: Buffer) => {
     if (attempt.isOver) return

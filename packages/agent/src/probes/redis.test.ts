@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import fc from 'fast-check'
 import { type Authority, createAuthority } from '../testing/certificates.ts'
 import { expectFailure, runProbe, useServers } from '../testing/served.ts'
-import { composeCommand, parseReplies } from './redis.ts'
+import { composeRespCommand, parseRespReplies } from './redis.ts'
 
 const { serve, untilNoSockets } = useServers()
 let authority: Authority
@@ -71,12 +71,12 @@ function sendCommands(...commands: string[][]): Promise<void> {
     const socket = connect(port, '127.0.0.1')
     socket.on('error', reject)
     socket.write(
-      Buffer.concat([composeCommand('AUTH', 'secret'), ...commands.map((words) => composeCommand(...words))]),
+      Buffer.concat([composeRespCommand('AUTH', 'secret'), ...commands.map((words) => composeRespCommand(...words))]),
     )
     let received = Buffer.alloc(0)
     socket.on('data', (octets: Buffer) => {
       received = Buffer.concat([received, octets])
-      if (parseReplies(received).length <= commands.length) return
+      if (parseRespReplies(received).length <= commands.length) return
       socket.destroy()
       resolve()
     })
@@ -170,7 +170,7 @@ describe('a redis check', () => {
 
 describe('RESP', () => {
   test('commands are arrays of bulk strings, counted in octets', () => {
-    expect(composeCommand('AUTH', 'wéll', '').toString()).toBe('*3\r\n$4\r\nAUTH\r\n$5\r\nwéll\r\n$0\r\n\r\n')
+    expect(composeRespCommand('AUTH', 'wéll', '').toString()).toBe('*3\r\n$4\r\nAUTH\r\n$5\r\nwéll\r\n$0\r\n\r\n')
   })
 
   test('replies are parsed as far as they have arrived, however they are split', async () => {
@@ -182,23 +182,23 @@ describe('RESP', () => {
     )
     await fc.assert(
       fc.property(fc.array(reply, { maxLength: 5 }), fc.nat(), (replies, cut) => {
-        const texts = replies.map((one) =>
-          one.kind === 'integer' ? `:${one.value}\r\n` : `${one.kind === 'error' ? '-' : '+'}${one.text}\r\n`,
+        const texts = replies.map((reply) =>
+          reply.kind === 'integer' ? `:${reply.value}\r\n` : `${reply.kind === 'error' ? '-' : '+'}${reply.text}\r\n`,
         )
-        fc.pre(!replies.some((one) => one.kind !== 'integer' && one.text.endsWith('\r')))
+        fc.pre(!replies.some((reply) => reply.kind !== 'integer' && reply.text.endsWith('\r')))
         const octets = Buffer.from(texts.join(''))
-        expect(parseReplies(octets)).toEqual(replies)
-        const part = parseReplies(octets.subarray(0, cut % (octets.length + 1)))
+        expect(parseRespReplies(octets)).toEqual(replies)
+        const part = parseRespReplies(octets.subarray(0, cut % (octets.length + 1)))
         expect(part).toEqual(replies.slice(0, part.length))
       }),
     )
   })
 
   test('any octets are parsed without throwing', async () => {
-    await fc.assert(fc.property(fc.uint8Array(), (octets) => void parseReplies(Buffer.from(octets))))
+    await fc.assert(fc.property(fc.uint8Array(), (octets) => void parseRespReplies(Buffer.from(octets))))
   })
 
   test.each(['$4\r\nPONG\r\n', '*0\r\n', ':x\r\n', '\r\n', ':\r\n'])('%j is not a valid reply', (text) => {
-    expect(parseReplies(Buffer.from(`+OK\r\n${text}`))).toEqual([{ kind: 'status', text: 'OK' }, undefined])
+    expect(parseRespReplies(Buffer.from(`+OK\r\n${text}`))).toEqual([{ kind: 'status', text: 'OK' }, undefined])
   })
 })

@@ -1,6 +1,6 @@
 import type { RedisCheck } from '@windrose/health'
 import { printableText } from '@windrose/text'
-import type { Attempt } from './attempt.ts'
+import type { ProbeAttempt } from './attempt.ts'
 import { openConnection, succeedWith } from './connection.ts'
 import type { Probing } from './probing.ts'
 import { readStream } from './read-stream.ts'
@@ -14,7 +14,7 @@ export function probeRedis(probing: Probing, check: RedisCheck): void {
   openConnection(probing, check, { tls }, (connection) => {
     attempt.waitingFor = 'no answer'
     readStream(attempt, connection.socket, (received) =>
-      checkReply(attempt, connection, questions, parseReplies(received)),
+      checkReply(attempt, connection, questions, parseRespReplies(received)),
     )
     connection.socket.write(Buffer.concat(questions.map(({ command }) => command)))
   })
@@ -28,11 +28,11 @@ interface Question {
 
 function questionsOf({ surroundings }: Probing, check: RedisCheck): readonly Question[] {
   const { user, passwordFile, mustNotExist } = check
-  const questions: Question[] = [{ command: composeCommand('PING'), objection: wantStatus('PONG') }]
+  const questions: Question[] = [{ command: composeRespCommand('PING'), objection: wantStatus('PONG') }]
   if (mustNotExist !== undefined) {
     const present = `the key ${mustNotExist} exists`
     questions.push({
-      command: composeCommand('EXISTS', mustNotExist),
+      command: composeRespCommand('EXISTS', mustNotExist),
       objection: (reply) => {
         if (reply.kind === 'integer') return reply.value === 0 ? undefined : present
         // In a cluster, the key may belong to another node.
@@ -42,12 +42,12 @@ function questionsOf({ surroundings }: Probing, check: RedisCheck): readonly Que
   }
   if (passwordFile === undefined) return questions
   const password = surroundings.localFiles.secretOf(passwordFile)
-  const login = user === undefined ? composeCommand('AUTH', password) : composeCommand('AUTH', user, password)
+  const login = user === undefined ? composeRespCommand('AUTH', password) : composeRespCommand('AUTH', user, password)
   return [{ command: login, objection: wantStatus('OK') }, ...questions]
 }
 
 function checkReply(
-  attempt: Attempt,
+  attempt: ProbeAttempt,
   connection: Connection,
   questions: readonly Question[],
   replies: readonly (RespReply | undefined)[],
@@ -75,7 +75,7 @@ function objectTo(reply: RespReply): string {
 
 /** Encodes a command in RESP2, the protocol of Redis, as an array of bulk strings. Only replies that fit on one line are read. */
 
-export function composeCommand(...words: readonly string[]): Buffer {
+export function composeRespCommand(...words: readonly string[]): Buffer {
   const parts = words.map((word) => `$${Buffer.byteLength(word)}\r\n${word}\r\n`)
   return Buffer.from(`*${words.length}\r\n${parts.join('')}`)
 }
@@ -89,7 +89,7 @@ type RespReply =
  * The complete replies received so far, in order. `undefined` stands for a reply of another kind; what follows it cannot be
  * parsed.
  */
-export function parseReplies(octets: Buffer): (RespReply | undefined)[] {
+export function parseRespReplies(octets: Buffer): (RespReply | undefined)[] {
   const replies: (RespReply | undefined)[] = []
   let at = 0
   while (at < octets.length) {

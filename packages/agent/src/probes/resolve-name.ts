@@ -7,12 +7,12 @@ import {
   resolverAddresses,
 } from '@windrose/dns-client'
 import { formatAddress } from '@windrose/ip'
-import type { Attempt } from './attempt.ts'
+import type { ProbeAttempt } from './attempt.ts'
 
 /** Finds one address of a host name. Stops when the attempt ends. Never rejects. */
 export type ResolveName = (
   name: string,
-  attempt: Pick<Attempt, 'onEnd' | 'timeoutMs' | 'isResolving'>,
+  attempt: Pick<ProbeAttempt, 'onEnd' | 'timeoutMs' | 'isResolving'>,
 ) => Promise<ResolvedName>
 
 /** `failure` is a problem with the name, `ownTrouble` a problem with the agent's resolver. Both are messages for people. */

@@ -5,14 +5,14 @@ import type { IdleConnection, Probing } from './probing.ts'
 import type { Connection, TlsRequest } from './tls/connection.ts'
 
 /** Leaves the connection open for the next probe. Call it after a complete response, and before the probe ends. */
-export type Keep = () => void
+export type KeepConnection = () => void
 
 /** Like `openConnection`, but takes the connection that the last probe has left, if any. `keep` is undefined if none is wanted. */
 export function reuseConnection(
   probing: Probing,
   check: PortCheck,
   tls: TlsRequest | undefined,
-  onOpen: (connection: Connection, keep: Keep | undefined) => void,
+  onOpen: (connection: Connection, keep: KeepConnection | undefined) => void,
 ): void {
   const { attempt, reuse } = probing
   if (reuse === undefined)

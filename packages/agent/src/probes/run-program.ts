@@ -1,5 +1,5 @@
 import { spawn } from 'node:child_process'
-import type { Attempt } from './attempt.ts'
+import type { ProbeAttempt } from './attempt.ts'
 
 /** Maximum output to keep. The rest is read and dropped, so that the program does not block. */
 const OUTPUT_LIMIT = 4096
@@ -24,7 +24,7 @@ export interface EndedProgram {
  * then gets SIGTERM, and SIGKILL a second later. Child processes that the program leaves behind are ended as well.
  */
 export function runProgram(
-  attempt: Attempt,
+  attempt: ProbeAttempt,
   [program, ...args]: readonly [program: string, ...args: string[]],
   env: NodeJS.ProcessEnv,
   onEnd: (end: ProgramEnd) => void,

@@ -1,4 +1,4 @@
-import { Attempt } from './attempt.ts'
+import { ProbeAttempt } from './attempt.ts'
 import { endWithError } from './error-reason.ts'
 
 test.each([
@@ -13,7 +13,7 @@ test.each([
     (attempt) => Object.assign(attempt, { waitingFor: 'no answer' }).endConnect(),
   ],
 ])('a probe that %s has the kind %s', async (_, expected, end) => {
-  const attempt = new Attempt(1, new AbortController().signal)
+  const attempt = new ProbeAttempt(1, new AbortController().signal)
   attempt.beginConnect()
   end(attempt)
   expect((await attempt.result).kind).toBe(expected)

@@ -107,7 +107,8 @@ export interface CheckStats extends ProbeCounts {
 
 /** The totals of all checks. */
 export function sumCounts(checks: readonly ProbeCounts[]): ProbeCounts {
-  const sum = (value: (counts: ProbeCounts) => number): number => checks.reduce((total, one) => total + value(one), 0)
+  const sum = (value: (counts: ProbeCounts) => number): number =>
+    checks.reduce((total, check) => total + value(check), 0)
   return {
     running: sum(({ running }) => running),
     results: {

@@ -53,7 +53,7 @@ async function watch(count = 1, timing = {}, turn = { index: 0, of: 1 }) {
     },
     async msUntil(state) {
       const from = Date.now()
-      while (states().some((one) => one !== state) && Date.now() - from < 100_000) await pass(10)
+      while (states().some((current) => current !== state) && Date.now() - from < 100_000) await pass(10)
       return Date.now() - from
     },
   })

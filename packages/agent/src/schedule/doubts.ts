@@ -1,11 +1,11 @@
 import { FOLLOW_UP_MS, OVERDUE_MIN_MS, type ProbeResult, type ProbeTarget, RENEWALS_PER_SECOND } from '@windrose/health'
 import type { Cancel, Timing } from '@windrose/system'
-import { Allowance } from '../allowance.ts'
-import type { Turns } from './turns.ts'
+import { TokenBucket } from '../token-bucket.ts'
+import type { ProbeTurns } from './turns.ts'
 
 export interface DoubtsOptions {
   readonly clock: Timing
-  readonly turns: Turns
+  readonly turns: ProbeTurns
   /** Whether handshakes of an owner wait for this thread. */
   readonly isCongested: (owner: ProbeTarget['owner']) => boolean
   /** Whether more failures could take the target down. */
@@ -42,12 +42,12 @@ export class Doubts {
   readonly #options: DoubtsOptions
   readonly #watched = new Map<string, Watched>()
   /** By site. */
-  readonly #samples = new Map<string, Allowance>()
+  readonly #samples = new Map<string, TokenBucket>()
   /** Each follow-up of a kept connection that is late costs a handshake, and its site may only be slow. */
-  readonly #lateOnKept = new Allowance(RENEWALS_PER_SECOND, 1000 / RENEWALS_PER_SECOND)
+  readonly #lateOnKept = new TokenBucket(RENEWALS_PER_SECOND, 1000 / RENEWALS_PER_SECOND)
   /** The number of targets with follow-ups. */
   #doubted = 0
-  readonly #reports = new Allowance(REPORTS_BURST, 1000 / REPORTS_PER_SECOND)
+  readonly #reports = new TokenBucket(REPORTS_BURST, 1000 / REPORTS_PER_SECOND)
 
   constructor(options: DoubtsOptions) {
     this.#options = options
@@ -220,7 +220,7 @@ export class Doubts {
     const { site } = watched.target
     if (site === undefined) return true
     const isAllowed = this.#samples
-      .getOrInsertComputed(site, () => new Allowance(SAMPLES_BURST, SAMPLE_MS))
+      .getOrInsertComputed(site, () => new TokenBucket(SAMPLES_BURST, SAMPLE_MS))
       .tryTake(this.#options.clock.monotonicMs())
     if (isAllowed) this.#takeSample(watched, SAMPLE, false)
     return isAllowed

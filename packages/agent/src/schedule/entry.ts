@@ -6,7 +6,7 @@ import type { OriginPace } from './origin-pace.ts'
 import type { Sampler } from './sampler.ts'
 
 /** What the scheduler knows of one target. */
-export interface Entry {
+export interface ScheduleEntry {
   target: ProbeTarget
   /** False until its first probe begins, and while the retry of a kept connection waits for room. */
   started: boolean
@@ -61,7 +61,7 @@ export interface Entry {
  * Runs a command after the target's last run has ended. A program may take a lock, or much memory, so it never runs twice at once for one
  * target.
  */
-export async function runAlone<Result>(entry: Entry, run: () => Promise<Result>): Promise<Result> {
+export async function runAlone<Result>(entry: ScheduleEntry, run: () => Promise<Result>): Promise<Result> {
   const own = entry.lastRun?.then(run) ?? run()
   entry.lastRun = own
   const result = await own
@@ -70,7 +70,7 @@ export async function runAlone<Result>(entry: Entry, run: () => Promise<Result>)
 }
 
 /** The slot of a probe that begins at `time`. Timers may be a little early. */
-export function slotAt({ firstSlotAt, target }: Entry, time: number): number {
+export function slotAt({ firstSlotAt, target }: ScheduleEntry, time: number): number {
   return Math.floor((time - firstSlotAt) / target.check.intervalMs + EARLY)
 }
 
@@ -78,6 +78,6 @@ export function slotAt({ firstSlotAt, target }: Entry, time: number): number {
 const EARLY = 0.02
 
 /** The first slot that starts at or after `time`. */
-export function slotFrom({ firstSlotAt, target }: Entry, time: number): number {
+export function slotFrom({ firstSlotAt, target }: ScheduleEntry, time: number): number {
   return Math.ceil((time - firstSlotAt) / target.check.intervalMs)
 }

@@ -1,7 +1,7 @@
 import { mayUseTls, type ProbeResult, type ProbeTarget, RENEWALS_PER_SECOND } from '@windrose/health'
 import type { Cancel, Timing } from '@windrose/system'
-import type { Entry } from './entry.ts'
-import type { Owner } from './owner-counts.ts'
+import type { ScheduleEntry } from './entry.ts'
+import type { TargetOwner } from './owner-counts.ts'
 import { PoolQueue } from './pool-queue.ts'
 
 /** The handshakes that wait for the origins of a site. Each counts with the timeouts that it could cause in a minute. */
@@ -57,7 +57,10 @@ export class HandshakeLimit {
   }
 
   /** For a target without room: calls `start` when it is its turn. Owners and their pools take turns. */
-  wait({ target: { site, owner, pool = '' }, reached, startedAt, unpacedAt }: Entry, start: () => void): Cancel {
+  wait(
+    { target: { site, owner, pool = '' }, reached, startedAt, unpacedAt }: ScheduleEntry,
+    start: () => void,
+  ): Cancel {
     const { waiting } = this.#siteOf(site)
     const outlook = reached === 'handshake' ? 'answers' : startedAt - unpacedAt < LATELY_MS ? 'hangs lately' : 'hangs'
     waiting.add(start, groupOf(owner, outlook), pool)
@@ -65,12 +68,12 @@ export class HandshakeLimit {
   }
 
   /** Call it when a probe begins that needs a new connection. `isPaced`: it is one of those that ask `hasRoom`. */
-  watch(entry: Entry, isPaced: boolean): HandshakeWatch | undefined {
+  watch(entry: ScheduleEntry, isPaced: boolean): HandshakeWatch | undefined {
     const { target } = entry
     if (!mayUseTls(target.check)) return undefined
     const site = this.#siteOf(target.site)
     const kind = isPaced ? 'paced' : 'others'
-    let reached: Entry['reached'] = 'nothing'
+    let reached: ScheduleEntry['reached'] = 'nothing'
     let weight = 0
     const startedAt = this.#clock.monotonicMs()
     const weigh = (isWaiting: boolean): void => {
@@ -164,7 +167,7 @@ const NEAR_SHARE = 1 / 32
  */
 type Outlook = 'answers' | 'hangs lately' | 'hangs'
 
-function groupOf(owner: Owner, outlook: Outlook): string {
+function groupOf(owner: TargetOwner, outlook: Outlook): string {
   return `${owner ?? ''} ${outlook}`
 }
 

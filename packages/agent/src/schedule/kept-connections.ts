@@ -1,8 +1,8 @@
 import { type Check, type ProbeResult, type ProbeTarget, RENEWALS_PER_SECOND } from '@windrose/health'
 import type { Timing } from '@windrose/system'
-import { Allowance } from '../allowance.ts'
 import type { ProbeSignal } from '../probes/probe-signal.ts'
-import type { IdleConnection, Reuse } from '../probes/probing.ts'
+import type { ConnectionReuse, IdleConnection } from '../probes/probing.ts'
+import { TokenBucket } from '../token-bucket.ts'
 import { PoolQueue } from './pool-queue.ts'
 
 interface Kept {
@@ -36,7 +36,7 @@ export class KeptConnections {
   readonly #used = new Map<string, Kept>()
   readonly #queue = new PoolQueue<Kept>()
   readonly #perSecond: number
-  readonly #closes: Allowance
+  readonly #closes: TokenBucket
   /** The targets whose connection worked until it was closed here. */
   readonly #renewing = new Set<string>()
   /** By site: how many of these have failed in a row. */
@@ -52,7 +52,7 @@ export class KeptConnections {
   /** `max` is the number of file descriptors that they may take. */
   constructor(clock: Timing, max: number, perSecond: number = RENEWALS_PER_SECOND) {
     this.#perSecond = perSecond
-    this.#closes = new Allowance(perSecond, 1000 / perSecond)
+    this.#closes = new TokenBucket(perSecond, 1000 / perSecond)
     this.#clock = clock
     this.#max = max
   }
@@ -112,7 +112,7 @@ export class KeptConnections {
   async probe(
     target: ProbeTarget,
     signal: ProbeSignal,
-    run: (reuse: Reuse) => Promise<ProbeResult>,
+    run: (reuse: ConnectionReuse) => Promise<ProbeResult>,
   ): Promise<ProbeResult | undefined> {
     const { id } = target
     const used = this.hasIdle(target) ? this.#kept.get(id) : undefined
@@ -121,7 +121,7 @@ export class KeptConnections {
       used.isBusy = true
       this.#used.set(id, used)
     }
-    const reuse: Reuse = { idle: used?.connection, left: undefined }
+    const reuse: ConnectionReuse = { idle: used?.connection, left: undefined }
     const result = await run(reuse)
     const left = signal.aborted ? void reuse.left?.close() : reuse.left
     const isError = left !== undefined && result.outcome === 'failure'

@@ -1,4 +1,4 @@
-import { Attempt } from '../probes/attempt.ts'
+import { ProbeAttempt } from '../probes/attempt.ts'
 import { discountPause } from './lost-time.ts'
 
 const result = (outcome, durationMs = 1) => ({ outcome, reason: '', degraded: false, durationMs })
@@ -30,7 +30,7 @@ test('a probe times out only when the process has run for the whole timeout', as
   jest.useFakeTimers()
   try {
     let lostMs = 5000
-    const attempt = new Attempt(1000, new AbortController().signal, () => lostMs)
+    const attempt = new ProbeAttempt(1000, new AbortController().signal, () => lostMs)
     lostMs += 700
     await jest.advanceTimersByTimeAsync(1690)
     expect(attempt.isOver).toBe(false)
@@ -48,7 +48,7 @@ test.each([
   jest.useFakeTimers()
   try {
     let busyMs = 5000
-    const attempt = new Attempt(
+    const attempt = new ProbeAttempt(
       1000,
       new AbortController().signal,
       () => busyMs,

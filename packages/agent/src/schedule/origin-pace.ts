@@ -1,8 +1,8 @@
-import { asksApplication, type Check, type ProbeResult, type ProbeTarget, type Sample } from '@windrose/health'
+import { asksApplication, type Check, type ProbeResult, type ProbeTarget, type SampleOutcome } from '@windrose/health'
 import { type OriginLimits, SLOWDOWN_MAX } from '../origin-limits.ts'
 import { PAUSE_MS } from '../scores.ts'
 import { BURST, type LoadedProbe, OriginLoad } from './origin-load.ts'
-import type { Turns } from './turns.ts'
+import type { ProbeTurns } from './turns.ts'
 
 /**
  * The load up to which extra probes may begin, by their evidence.
@@ -12,7 +12,7 @@ import type { Turns } from './turns.ts'
  *   verdict      follow-ups, which must find a dead target whatever the others have used
  *   comparison   the samples after a move. The servers limit their time
  */
-const LOAD_MAX: Readonly<Record<Evidence, number>> = {
+const LOAD_MAX: Readonly<Record<ProbeEvidence, number>> = {
   hint: BURST - 1,
   pattern: 40,
   verdict: 54,
@@ -20,7 +20,7 @@ const LOAD_MAX: Readonly<Record<Evidence, number>> = {
 }
 
 /** The reason for an extra probe. `LOAD_MAX` explains each. */
-export type Evidence = 'hint' | 'pattern' | 'verdict' | 'comparison'
+export type ProbeEvidence = 'hint' | 'pattern' | 'verdict' | 'comparison'
 
 /** What `OriginPace` needs to know of a probe that has ended. */
 export interface EndedProbe extends LoadedProbe {
@@ -35,7 +35,7 @@ export interface EndedProbe extends LoadedProbe {
  */
 export class OriginPace {
   readonly #limits: OriginLimits
-  readonly #turns: Pick<Turns, 'turn'>
+  readonly #turns: Pick<ProbeTurns, 'turn'>
   readonly load: OriginLoad
   #limitedAt = Number.NEGATIVE_INFINITY
   /** When the last request timed out that had a connection. */
@@ -56,7 +56,7 @@ export class OriginPace {
   #hasPassed = false
 
   /** An application shares the load of its `front`. */
-  constructor(limits: OriginLimits, turns: Pick<Turns, 'turn'>, front?: OriginPace) {
+  constructor(limits: OriginLimits, turns: Pick<ProbeTurns, 'turn'>, front?: OriginPace) {
     this.load = front?.load ?? new OriginLoad()
     this.load.isShared = front !== undefined
     this.#turns = turns
@@ -72,7 +72,7 @@ export class OriginPace {
   }
 
   /** Whether an extra probe may begin. Only follow-ups go to an origin that has limited this prober lately, or recovers slowly. */
-  allows({ id, check }: ProbeTarget, evidence: Evidence, now: number): boolean {
+  allows({ id, check }: ProbeTarget, evidence: ProbeEvidence, now: number): boolean {
     if (now < this.#quietUntil || this.isStrained(check, now)) return false
     if (evidence !== 'verdict' && (this.#recoversSlowly || this.isLimited(id, now))) return false
     const isRefused = evidence === 'pattern' && this.#withheld.length >= WITHHELD_MAX
@@ -118,7 +118,10 @@ export class OriginPace {
   }
 
   /** What counts of a sample. A failure that a limiter may have caused is withheld until the origin has borne that load, and is then in `released`. */
-  weigh(sample: Sample, unborneLoad: number | undefined): { readonly counts: boolean; readonly released: number } {
+  weigh(
+    sample: SampleOutcome,
+    unborneLoad: number | undefined,
+  ): { readonly counts: boolean; readonly released: number } {
     const counts = sample !== 'failed' || unborneLoad === undefined
     const withheld = counts ? this.#withheld : [...this.#withheld, unborneLoad]
     this.#withheld = withheld.filter((load) => load > this.load.borne)

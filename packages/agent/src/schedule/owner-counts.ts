@@ -1,11 +1,11 @@
 import type { ProbeTarget } from '@windrose/health'
 
 /** The team that owns a target; undefined stands for the platform. */
-export type Owner = ProbeTarget['owner']
+export type TargetOwner = ProbeTarget['owner']
 
 /** How many targets or running probes each owner has. */
 export class OwnerCounts {
-  readonly #counts = new Map<Owner, number>()
+  readonly #counts = new Map<TargetOwner, number>()
   #total = 0
 
   get total(): number {
@@ -22,11 +22,11 @@ export class OwnerCounts {
     return this.#counts.size > 1
   }
 
-  of(owner: Owner): number {
+  of(owner: TargetOwner): number {
     return this.#counts.get(owner) ?? 0
   }
 
-  add(owner: Owner, change: 1 | -1): void {
+  add(owner: TargetOwner, change: 1 | -1): void {
     const count = this.of(owner) + change
     if (count === 0) this.#counts.delete(owner)
     else this.#counts.set(owner, count)

@@ -17,15 +17,15 @@ test.each([
       return Array.from({ length: ofPool }, () => ({ site, pool, waitMs, openedAt: 0 }))
     }),
   )
-  for (const one of connections) queue.add(one, `${one.site}`, `${one.pool}`)
+  for (const connection of connections) queue.add(connection, `${connection.site}`, `${connection.pool}`)
   const turnMs = 1000 / Math.max(RENEWALS_PER_SECOND, sites.length)
   for (let now = turnMs; now < 100_000; now += turnMs) {
     assert.equal(
       connections.find(({ openedAt, waitMs }) => now - openedAt > waitMs),
       undefined,
     )
-    const one = Object.assign(queue.take(), { openedAt: now })
-    queue.add(one, `${one.site}`, `${one.pool}`)
+    const opened = Object.assign(queue.take(), { openedAt: now })
+    queue.add(opened, `${opened.site}`, `${opened.pool}`)
   }
 })
 

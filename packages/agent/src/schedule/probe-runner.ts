@@ -1,29 +1,41 @@
-import { type Check, mayUseTls, type Pace, type ProbeResult, type ProbeTarget, type Sample } from '@windrose/health'
+import {
+  type Check,
+  mayUseTls,
+  type ProbeResult,
+  type ProbeTarget,
+  type SampleOutcome,
+  type SamplePace,
+} from '@windrose/health'
 import type { Timing } from '@windrose/system'
 import { ProbeAbort, type ProbeSignal } from '../probes/probe-signal.ts'
-import type { ProbeHooks, Reuse } from '../probes/probing.ts'
+import type { ConnectionReuse, ProbeHooks } from '../probes/probing.ts'
 import { CheckLoad, type CheckStats, type ProbeCounts, type SkipReason, sumCounts } from './check-load.ts'
 import type { Doubts } from './doubts.ts'
-import { type Entry, slotAt } from './entry.ts'
+import { type ScheduleEntry, slotAt } from './entry.ts'
 import { HandshakeLimit } from './handshake-limit.ts'
 import { KeptConnections } from './kept-connections.ts'
 import { LimitQueue } from './limit-queue.ts'
-import { type Owner, OwnerCounts } from './owner-counts.ts'
+import { OwnerCounts, type TargetOwner } from './owner-counts.ts'
 import { type Lane, StartQueue } from './start-queue.ts'
 
-export interface RunnerOptions {
+export interface ProbeRunnerOptions {
   readonly clock: Timing
   /** Runs one probe. Never rejects, and ends soon after the signal aborts. */
-  readonly probe: (target: ProbeTarget, signal: ProbeSignal, hooks: ProbeHooks, pace?: Pace) => Promise<ProbeResult>
+  readonly probe: (
+    target: ProbeTarget,
+    signal: ProbeSignal,
+    hooks: ProbeHooks,
+    pace?: SamplePace,
+  ) => Promise<ProbeResult>
   readonly onResult: (target: ProbeTarget, result: ProbeResult) => void
   /** Called for the probes that a `Sampler` picks, also if another probe has overtaken them. */
-  readonly onSample?: (target: ProbeTarget, sample: Sample, pace: Pace, unborneLoad?: number) => void
+  readonly onSample?: (target: ProbeTarget, sample: SampleOutcome, pace: SamplePace, unborneLoad?: number) => void
   /** The same for the counted probes: the first one in each interval, whatever came before. */
   readonly onCounted?: (target: ProbeTarget, hasFailed: boolean, durationMs: number) => void
   /** The milliseconds for which this process could not run so far. */
   readonly lostMs?: () => number
   /** Whether handshakes of an owner wait for this thread. */
-  readonly isCongested: (owner: Owner) => boolean
+  readonly isCongested: (owner: TargetOwner) => boolean
   /** Whether further failures of the target would change nothing. */
   readonly isLost: (id: string) => boolean
   /** The file descriptors that probes and kept connections may take. */
@@ -34,7 +46,7 @@ export interface RunnerOptions {
 }
 
 /** Called after each probe. `needsRetry`: it has no result, because its kept connection proved nothing. */
-export type OnEnd = (entry: Entry, isExtra: boolean, needsRetry: boolean) => void
+export type ProbeEndListener = (entry: ScheduleEntry, isExtra: boolean, needsRetry: boolean) => void
 
 interface Purpose {
   readonly isSample: boolean
@@ -43,9 +55,9 @@ interface Purpose {
 
 /** Runs the probes that the `Scheduler` and `Doubts` ask for, within the limits of the prober and of each check. */
 export class ProbeRunner {
-  readonly #options: RunnerOptions
+  readonly #options: ProbeRunnerOptions
   readonly #doubts: Doubts
-  readonly #onEnd: OnEnd
+  readonly #onEnd: ProbeEndListener
   readonly #loads = new Map<string, CheckLoad>()
   readonly #queue: StartQueue
   readonly #connections: KeptConnections
@@ -55,7 +67,7 @@ export class ProbeRunner {
   readonly #running = new OwnerCounts()
   #forgotten = sumCounts([])
 
-  constructor(options: RunnerOptions, doubts: Doubts, onEnd: OnEnd) {
+  constructor(options: ProbeRunnerOptions, doubts: Doubts, onEnd: ProbeEndListener) {
     this.#options = options
     this.#doubts = doubts
     this.#onEnd = onEnd
@@ -111,7 +123,7 @@ export class ProbeRunner {
   }
 
   /** Calls the entry's `start` when it is its turn. */
-  enqueue(entry: Entry): void {
+  enqueue(entry: ScheduleEntry): void {
     const { target, hurried, start } = entry
     if (this.#mayRenew(target)) this.#connections.closeIfDue(target.id)
     const isCostly = mayUseTls(target.check) && !this.#connections.hasIdle(target)
@@ -119,7 +131,7 @@ export class ProbeRunner {
   }
 
   /** Starts a probe outside the schedule, now or soon. False if there is no room for it. */
-  enqueueExtra(entry: Entry, mustConnect: boolean): boolean {
+  enqueueExtra(entry: ScheduleEntry, mustConnect: boolean): boolean {
     const { id, check } = entry.target
     const reason = this.refuse(entry, true)
     const isLimited = reason !== 'too_many_running' && reason !== 'still_running'
@@ -136,7 +148,12 @@ export class ProbeRunner {
    * A probe waits for this thread, then for the limit of its check if owners share that, and then for an origin that is slow. One that
    * waits keeps its place.
    */
-  #awaitTurn(entry: Entry, withdraw: 'withdraw' | 'withdrawExtra', lane: Lane, start: Entry['start']): void {
+  #awaitTurn(
+    entry: ScheduleEntry,
+    withdraw: 'withdraw' | 'withdrawExtra',
+    lane: Lane,
+    start: ScheduleEntry['start'],
+  ): void {
     if (entry[withdraw] !== undefined) return
     let waitedFor: SkipReason | undefined
     const begin = (): void => {
@@ -171,7 +188,7 @@ export class ProbeRunner {
   }
 
   /** Whether a probe waits for its origin. None does if its failure could change a vote, or if it costs the origin no handshake. */
-  #isPaced({ target, reached, isRunning }: Entry): boolean {
+  #isPaced({ target, reached, isRunning }: ScheduleEntry): boolean {
     return reached !== 'nothing' && !isRunning && this.#options.isLost(target.id) && !this.#connections.hasIdle(target)
   }
 
@@ -183,7 +200,7 @@ export class ProbeRunner {
   }
 
   /** Why a probe may not start now; undefined if it may. */
-  refuse({ target: { check, owner }, lastRun }: Entry, isExtra: boolean): SkipReason | undefined {
+  refuse({ target: { check, owner }, lastRun }: ScheduleEntry, isExtra: boolean): SkipReason | undefined {
     // A probe of the schedule waits for the command instead, or extra ones could take all its turns.
     if (isExtra && lastRun !== undefined) return 'still_running'
     const { descriptors = 0, maxRunning = Math.max(RUNNING_MIN, descriptors - this.#connections.size) } = this.#options
@@ -195,7 +212,7 @@ export class ProbeRunner {
   }
 
   /** Whether a quick sample would take nothing from the probes that find a dead target. */
-  hasSpareRoom(entry: Entry): boolean {
+  hasSpareRoom(entry: ScheduleEntry): boolean {
     const { check, owner } = entry.target
     if (this.#doubts.isCrowded || this.#options.isCongested(owner) || this.#queue.hasWaiting(owner)) return false
     if (!this.#handshakes.hasSpareRoom(entry.target)) return false
@@ -203,7 +220,7 @@ export class ProbeRunner {
   }
 
   /** Takes a quick sample, on a connection of its own. Ask `hasSpareRoom` first. */
-  async sampleQuickly(entry: Entry): Promise<void> {
+  async sampleQuickly(entry: ScheduleEntry): Promise<void> {
     const { target } = entry
     const load = this.#occupy(target)
     const signal = load.spare
@@ -220,7 +237,7 @@ export class ProbeRunner {
   }
 
   /** Runs a probe. Ask `refuse` first. */
-  async start(entry: Entry, isExtra: boolean): Promise<void> {
+  async start(entry: ScheduleEntry, isExtra: boolean): Promise<void> {
     const { target } = entry
     entry.abort ??= new ProbeAbort()
     const signal = entry.abort
@@ -239,7 +256,7 @@ export class ProbeRunner {
     // Follow-ups put off the scheduled probe, often beyond its slot. So one of them may be the counted probe.
     const isCounted = slot !== entry.countedSlot
     entry.countedSlot = slot
-    const run = (reuse?: Reuse): Promise<ProbeResult> => {
+    const run = (reuse?: ConnectionReuse): Promise<ProbeResult> => {
       const hooks = { onConnect, onHandshake: handshake?.onHandshake, reuse }
       if (!isSample && !isCounted) return this.#options.probe(target, signal, hooks)
       return this.#runToEnd(entry, signal, hooks, { isSample, isCounted })
@@ -295,7 +312,7 @@ export class ProbeRunner {
     target: ProbeTarget,
     signal: ProbeSignal,
     hooks: ProbeHooks,
-    pace: Pace,
+    pace: SamplePace,
   ): Promise<{ readonly result: ProbeResult; readonly connectMs: number | undefined }> {
     const { clock, probe, lostMs } = this.#options
     const { family, connectTo } = target
@@ -313,7 +330,7 @@ export class ProbeRunner {
 
   /** A sample or counted probe that a follow-up overtakes may be about to time out. So it goes on, but changes no state. */
   async #runToEnd(
-    entry: Entry,
+    entry: ScheduleEntry,
     overtaken: ProbeSignal,
     hooks: ProbeHooks,
     { isSample, isCounted }: Purpose,
@@ -331,7 +348,7 @@ export class ProbeRunner {
   }
 
   /** Ends all probes of a target, and its connection. */
-  remove(entry: Entry): void {
+  remove(entry: ScheduleEntry): void {
     entry.withdraw?.()
     entry.removed.abort()
     this.#loads.get(entry.target.check.name)?.endSpare()
@@ -340,7 +357,7 @@ export class ProbeRunner {
   }
 
   /** Ends the running probes of a target, and an extra one that waits. */
-  #abort(entry: Entry): void {
+  #abort(entry: ScheduleEntry): void {
     entry.withdrawExtra?.()
     entry.withdrawExtra = undefined
     if (entry.running === 0) return

@@ -62,7 +62,7 @@ test('a pattern at another place asks for twelve samples of that target alone', 
   const world = await watchSites([2], AVOIDING)
   suspect(world, [world.list.ids[0], 'unknown'])
   const connects = await world.pass(20_000)
-  expect([0, 1].map((one) => connects.filter(({ number }) => number === one).length)).toEqual([4 + 12, 4])
+  expect([0, 1].map((wanted) => connects.filter(({ number }) => number === wanted).length)).toEqual([4 + 12, 4])
 })
 
 test.each([
@@ -171,9 +171,9 @@ test('an early verdict that regular probes do not confirm ends, and pauses the q
   await world.pass(80_000)
   expect([earlyOf(world), percentOf(world)]).toEqual([undefined, undefined])
   const restarted = await watchSites([1], AVOIDING, { memory: JSON.parse(JSON.stringify(world.prober.memory())) })
-  for (const one of [world, restarted]) {
-    suspect(one)
-    expect(await one.pass(20_000)).toHaveLength(4)
+  for (const played of [world, restarted]) {
+    suspect(played)
+    expect(await played.pass(20_000)).toHaveLength(4)
   }
 })
 

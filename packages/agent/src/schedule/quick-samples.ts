@@ -1,18 +1,18 @@
-import { type Check, hasVerdict, isSuspect, mayUseTls, PATTERN, type Sample, SUSPICION } from '@windrose/health'
+import { type Check, hasVerdict, isSuspect, mayUseTls, PATTERN, type SampleOutcome, SUSPICION } from '@windrose/health'
 import type { Cancel, Timing } from '@windrose/system'
-import { Allowance } from '../allowance.ts'
 import type { Scores } from '../scores.ts'
-import type { Entry } from './entry.ts'
-import { type Owner, OwnerCounts } from './owner-counts.ts'
+import { TokenBucket } from '../token-bucket.ts'
+import type { ScheduleEntry } from './entry.ts'
+import { OwnerCounts, type TargetOwner } from './owner-counts.ts'
 
-export interface QuickOptions {
+export interface QuickSamplesOptions {
   readonly clock: Timing
   readonly scores: Pick<Scores, 'get' | 'isPaused'>
   /** Whether more failures could take the target down. */
   readonly mayFall: (id: string) => boolean
   /** Whether a probe would only take room that no other one needs. */
-  readonly hasSpareRoom: (entry: Entry) => boolean
-  readonly start: (entry: Entry) => void
+  readonly hasSpareRoom: (entry: ScheduleEntry) => boolean
+  readonly start: (entry: ScheduleEntry) => void
   /** Called with the marked id of a target that the other places should sample too. */
   readonly onDoubt: (id: string) => void
 }
@@ -28,35 +28,35 @@ export interface QuickOptions {
  * budget, so noise cannot use up what a sick target needs.
  */
 export class QuickSamples {
-  readonly #options: QuickOptions
-  readonly #doubted = new Map<Entry, Doubted>()
+  readonly #options: QuickSamplesOptions
+  readonly #doubted = new Map<ScheduleEntry, Doubted>()
   readonly #owners = new OwnerCounts()
-  readonly #ofOwners = new Map<Owner, Allowance>()
-  readonly #sampledAt = new WeakMap<Entry, number>()
-  readonly #reports = new Allowance(REPORTS_BURST, 1000 / REPORTS_PER_SECOND)
+  readonly #ofOwners = new Map<TargetOwner, TokenBucket>()
+  readonly #sampledAt = new WeakMap<ScheduleEntry, number>()
+  readonly #reports = new TokenBucket(REPORTS_BURST, 1000 / REPORTS_PER_SECOND)
 
-  constructor(options: QuickOptions) {
+  constructor(options: QuickSamplesOptions) {
     this.#options = options
   }
 
   /** Begins to sample a target that comes into doubt. Call it with each regular sample, before that is added to the score. */
-  see(entry: Entry, sample: Sample): void {
+  see(entry: ScheduleEntry, sample: SampleOutcome): void {
     const isClean = this.#options.scores.get(entry.target.id) === undefined
     if ((isClean && sample === 'passed') || !this.#maySample(entry)) return
     if (isClean) this.#report(SUSPICION, entry)
     this.#begin(entry)
   }
 
-  #report(mark: string, { target }: Entry): void {
+  #report(mark: string, { target }: ScheduleEntry): void {
     if (this.#reports.tryTake(this.#options.clock.monotonicMs())) this.#options.onDoubt(`${mark}${target.id}`)
   }
 
-  hasPattern(entry: Entry): boolean {
+  hasPattern(entry: ScheduleEntry): boolean {
     return this.#doubted.has(entry) && entry.pace.hasPattern
   }
 
   /** Samples a target that another place suspects. */
-  hear(entry: Entry, isPattern: boolean): void {
+  hear(entry: ScheduleEntry, isPattern: boolean): void {
     if (!this.#maySample(entry)) return
     const doubted = Object.assign(this.#begin(entry), { asked: ASKED })
     doubted.isPatternKnown ||= isPattern
@@ -64,18 +64,18 @@ export class QuickSamples {
   }
 
   /** Samples a target for the next seconds, because a server compares it with another. */
-  compare(entry: Entry): void {
+  compare(entry: ScheduleEntry): void {
     const now = this.#options.clock.monotonicMs()
     if (samplesQuickly(entry.target.check)) this.#begin(entry).comparedUntil = now + COMPARED_MS
   }
 
-  isCompared(entry: Entry): boolean {
+  isCompared(entry: ScheduleEntry): boolean {
     const until = this.#doubted.get(entry)?.comparedUntil
     return until !== undefined && this.#options.clock.monotonicMs() < until
   }
 
   /** Takes one sample whatever the score is, if the check and the budgets allow it. */
-  takeOne(entry: Entry): void {
+  takeOne(entry: ScheduleEntry): void {
     const { clock, scores, hasSpareRoom, start } = this.#options
     const { id, check, owner } = entry.target
     if (!samplesQuickly(check) || scores.isPaused(id) || !entry.sampler.isPassing) return
@@ -83,7 +83,7 @@ export class QuickSamples {
     if (agoMs >= paceMs(entry) - LATE_MS && hasSpareRoom(entry) && this.#takeBudget(entry, owner, true)) start(entry)
   }
 
-  end(entry: Entry): void {
+  end(entry: ScheduleEntry): void {
     const doubted = this.#doubted.get(entry)
     if (doubted === undefined) return
     doubted.cancel()
@@ -92,7 +92,7 @@ export class QuickSamples {
     this.#owners.add(doubted.owner, -1)
   }
 
-  #begin(entry: Entry): Doubted {
+  #begin(entry: ScheduleEntry): Doubted {
     const known = this.#doubted.get(entry)
     if (known !== undefined) return known
     const { owner } = entry.target
@@ -104,20 +104,20 @@ export class QuickSamples {
   }
 
   /** With heavy loss a target can be down for this prober alone, and its score must keep up with those of the others. */
-  #maySample({ target: { id, check }, sampler }: Entry): boolean {
+  #maySample({ target: { id, check }, sampler }: ScheduleEntry): boolean {
     const { scores, mayFall } = this.#options
     if (!samplesQuickly(check) || hasVerdict(scores.get(id)) || scores.isPaused(id)) return false
     return sampler.isPassing || mayFall(id)
   }
 
   /** A timer that comes late shows that this thread is short of time, which the other probes need. */
-  #sampleAfter(entry: Entry, ms: number): Cancel {
+  #sampleAfter(entry: ScheduleEntry, ms: number): Cancel {
     const { clock } = this.#options
     const dueAt = clock.monotonicMs() + ms
     return clock.after(ms, () => this.#sample(entry, clock.monotonicMs() - dueAt > LATE_MS))
   }
 
-  #sample(entry: Entry, isLate: boolean): void {
+  #sample(entry: ScheduleEntry, isLate: boolean): void {
     const { scores, hasSpareRoom, start } = this.#options
     const { id } = entry.target
     const doubted = this.#doubted.get(entry)!
@@ -139,12 +139,12 @@ export class QuickSamples {
       start(entry)
   }
 
-  #takeBudget(entry: Entry, owner: Owner, isStrong: boolean): boolean {
+  #takeBudget(entry: ScheduleEntry, owner: TargetOwner, isStrong: boolean): boolean {
     const { id, check } = entry.target
     const now = this.#options.clock.monotonicMs()
     const ofOwner = this.#ofOwners.getOrInsertComputed(
       owner,
-      () => new Allowance(PROBER_BURST, 1000 / PROBER_PER_SECOND),
+      () => new TokenBucket(PROBER_BURST, 1000 / PROBER_PER_SECOND),
     )
     const isCompared = this.isCompared(entry)
     if (!ofOwner.has(now, isCompared || isSuspect(this.#options.scores.get(id)) ? 0 : 1 / 2)) return false
@@ -157,7 +157,7 @@ export class QuickSamples {
 }
 
 interface Doubted {
-  readonly owner: Owner
+  readonly owner: TargetOwner
   /** The samples that the suspicion of another place still asks for. */
   asked: number
   turns: number
@@ -169,7 +169,7 @@ interface Doubted {
 }
 
 /** The time between two quick samples. An origin that serves one request at a time must not get them faster than it can answer. */
-function paceMs({ target, sampler }: Entry, share = 1): number {
+function paceMs({ target, sampler }: ScheduleEntry, share = 1): number {
   return Math.max(share * target.check.fastIntervalMs!, sampler.fastestMs)
 }
 

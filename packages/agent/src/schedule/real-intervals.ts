@@ -1,10 +1,10 @@
 import type { Check } from '@windrose/health'
-import type { Owner } from './owner-counts.ts'
+import type { TargetOwner } from './owner-counts.ts'
 
 /** The check whose probes are furthest behind their schedule. It is a team's only if those of the platform are on time. */
-export interface Behind {
+export interface LateCheck {
   readonly check: string
-  readonly owner?: Owner
+  readonly owner?: TargetOwner
   readonly intervalMs: number
   /** The mean time between two probes of a target. */
   readonly realIntervalMs: number
@@ -15,17 +15,20 @@ export interface Behind {
 /** Measures how often targets are really probed. Times are milliseconds of one monotonic clock. */
 export class RealIntervals {
   /** By owner and name of the check, since `#since`. */
-  readonly #gaps = new Map<string, { check: string; owner: Owner; intervalMs: number; sumMs: number; count: number }>()
+  readonly #gaps = new Map<
+    string,
+    { check: string; owner: TargetOwner; intervalMs: number; sumMs: number; count: number }
+  >()
   #since: number
-  #lacks: Behind['lacks'] = 'cpu'
-  #behind: Behind | undefined
+  #lacks: LateCheck['lacks'] = 'cpu'
+  #behind: LateCheck | undefined
 
   constructor(now: number) {
     this.#since = now
   }
 
   /** Takes the time between two routine probes of one target, unless a configured limit has caused it. */
-  add({ name, intervalMs }: Check, gapMs: number, owner?: Owner): void {
+  add({ name, intervalMs }: Check, gapMs: number, owner?: TargetOwner): void {
     const key = `${owner ?? ''} ${name}`
     const gaps = this.#gaps.get(key)
     if (gaps?.intervalMs !== intervalMs) this.#gaps.set(key, { check: name, owner, intervalMs, sumMs: gapMs, count: 1 })
@@ -41,9 +44,9 @@ export class RealIntervals {
   }
 
   /** The check that was furthest behind in the last whole window; undefined if all were on time. Call it every few seconds. */
-  behindAt(now: number): Behind | undefined {
+  behindAt(now: number): LateCheck | undefined {
     if (now - this.#since < WINDOW_MS) return this.#behind
-    const factorOf = ({ realIntervalMs, intervalMs }: Behind): number => realIntervalMs / intervalMs
+    const factorOf = ({ realIntervalMs, intervalMs }: LateCheck): number => realIntervalMs / intervalMs
     this.#behind = this.#gaps
       .values()
       .map(({ check, owner, intervalMs, sumMs, count }) => ({
@@ -53,7 +56,7 @@ export class RealIntervals {
         realIntervalMs: Math.round(sumMs / count),
         lacks: this.#lacks,
       }))
-      .filter((one) => factorOf(one) > TOLERATED)
+      .filter((behind) => factorOf(behind) > TOLERATED)
       .toArray()
       .sort((a, b) => Number(b.owner === undefined) - Number(a.owner === undefined) || factorOf(b) - factorOf(a))[0]
     this.#gaps.clear()

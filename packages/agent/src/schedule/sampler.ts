@@ -1,4 +1,4 @@
-import type { Check, ProbeResult, Sample } from '@windrose/health'
+import type { Check, ProbeResult, SampleOutcome } from '@windrose/health'
 
 /**
  * Picks the probes of one target that show which share of its requests fails. Follow-ups and the fast interval crowd around
@@ -34,7 +34,7 @@ export class Sampler {
   }
 
   /** How a quick sample counts. No follow-up tells bad luck from an outage here, so only the first failures of a run count. */
-  takeQuick(result: ProbeResult, connectMs: number | undefined): Sample | undefined {
+  takeQuick(result: ProbeResult, connectMs: number | undefined): SampleOutcome | undefined {
     if (result.outcome === 'inconclusive' || result.isRateLimited || result.isRepeat) return undefined
     this.#quickFailures = result.outcome === 'success' ? 0 : this.#quickFailures + 1
     if (result.outcome === 'success') return this.#gradeSuccess(connectMs)
@@ -50,7 +50,7 @@ export class Sampler {
    * How a sample counts; undefined if it proves nothing. If a kept connection has only gone stale, a new connection decides:
    * that of the follow-up by which it `isOvertaken`, or else that of its retry.
    */
-  take({ outcome, kind, durationMs }: ProbeResult, course: Course, now: number): Sample | undefined {
+  take({ outcome, kind, durationMs }: ProbeResult, course: ProbeCourse, now: number): SampleOutcome | undefined {
     const { kept, isOvertaken, connectMs } = course
     const isLost = kept === 'lost' && outcome === 'failure'
     const isStale = isLost && (kind === 'closed' || !this.#survivesIdle)
@@ -61,14 +61,14 @@ export class Sampler {
     return outcome === 'failure' && !isStale ? 'failed' : this.#gradeSuccess(connectMs)
   }
 
-  #gradeSuccess(connectMs: number | undefined): Sample {
+  #gradeSuccess(connectMs: number | undefined): SampleOutcome {
     if (connectMs === undefined) return 'passed'
     this.#fastestConnectMs = Math.min(this.#fastestConnectMs, connectMs)
     return connectMs - this.#fastestConnectMs >= RETRANSMISSION_MS ? 'stalled' : 'passed'
   }
 }
 
-interface Course {
+interface ProbeCourse {
   /** What became of the kept connection that the probe used. */
   readonly kept: 'none' | 'open' | 'lost'
   readonly isOvertaken: boolean

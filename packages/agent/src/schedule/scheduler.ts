@@ -13,13 +13,13 @@ import type { OriginLimits } from '../origin-limits.ts'
 import { ProbeAbort } from '../probes/probe-signal.ts'
 import type { CheckStats, ProbeCounts, SkipReason } from './check-load.ts'
 import { Doubts, type DoubtsOptions } from './doubts.ts'
-import { type Entry, runAlone, slotFrom } from './entry.ts'
+import { runAlone, type ScheduleEntry, slotFrom } from './entry.ts'
 import { OriginPace } from './origin-pace.ts'
-import { ProbeRunner, type RunnerOptions } from './probe-runner.ts'
-import { type QuickOptions, QuickSamples } from './quick-samples.ts'
-import { type Behind, RealIntervals } from './real-intervals.ts'
+import { ProbeRunner, type ProbeRunnerOptions } from './probe-runner.ts'
+import { QuickSamples, type QuickSamplesOptions } from './quick-samples.ts'
+import { type LateCheck, RealIntervals } from './real-intervals.ts'
 import { Sampler } from './sampler.ts'
-import { fractionOf, type Turn, Turns } from './turns.ts'
+import { hashToFraction, ProbeTurns, type Turn } from './turns.ts'
 
 /**
  * Decides when each target is probed. The `ProbeRunner` runs the probes.
@@ -28,7 +28,7 @@ import { fractionOf, type Turn, Turns } from './turns.ts'
  *             target that a source adds later is probed at once
  *   then      once per interval, at an offset that depends on the target's id and the agent's name. So the load stays even,
  *             agents that were started together do not probe together, and delays do not add up. Each start is delayed by a
- *             random part of the jitter. With `down_after`, `Turns` sets the offset, and `Doubts` adds probes
+ *             random part of the jitter. With `down_after`, `ProbeTurns` sets the offset, and `Doubts` adds probes
  *   faster    at the check's fast interval, if it has one, while the latest results contradict the target's verdict, and every
  *             few seconds while a manual failover waits for them
  *   quick     `QuickSamples` adds probes that only count for the score, while that is in doubt
@@ -48,11 +48,11 @@ import { fractionOf, type Turn, Turns } from './turns.ts'
  */
 export class Scheduler {
   readonly #options: SchedulerOptions
-  readonly #entries = new Map<string, Entry>()
+  readonly #entries = new Map<string, ScheduleEntry>()
   readonly #origin: number
   readonly #runner: ProbeRunner
   readonly #intervals: RealIntervals
-  readonly #turns = new Turns()
+  readonly #turns = new ProbeTurns()
   readonly #doubts: Doubts
   readonly #quick: QuickSamples
 
@@ -73,7 +73,7 @@ export class Scheduler {
       hasSpareRoom: (entry) => this.#runner.hasSpareRoom(entry),
       start: (entry) => void this.#runner.sampleQuickly(entry),
     })
-    const probe: RunnerOptions['probe'] = async (target, signal, hooks, pace) => {
+    const probe: ProbeRunnerOptions['probe'] = async (target, signal, hooks, pace) => {
       const begun = this.#entries.get(target.id)!.pace.load.begin(target.check, this.#now())
       const own = begun.followsBurst ? { ...hooks, followsBurst: true } : hooks
       const run = (): Promise<ProbeResult> => options.probe(target, signal, own, pace)
@@ -82,7 +82,7 @@ export class Scheduler {
       const ended = { ...begun, isOnKept: hooks.reuse?.idle !== undefined, mayFall: options.mayFall(target.id) }
       return entry?.pace.review(target, result, ended, this.#now()) ?? result
     }
-    const onSample: RunnerOptions['onSample'] = (target, sample, pace, unborneLoad) => {
+    const onSample: ProbeRunnerOptions['onSample'] = (target, sample, pace, unborneLoad) => {
       const entry = this.#entries.get(target.id)!
       const { counts, released } = entry.pace.weigh(sample, unborneLoad)
       for (let i = 0; i < released; i++) options.onSample?.(target, 'failed', 'quick')
@@ -127,7 +127,7 @@ export class Scheduler {
     }
   }
 
-  #await(entry: Entry): void {
+  #await(entry: ScheduleEntry): void {
     entry.awaitedUntil = this.#now() + AWAITED_MS
     if (entry.started && !entry.isRunning && entry.queuedAt === undefined) this.#pace(entry)
   }
@@ -168,13 +168,13 @@ export class Scheduler {
 
   /** `rivals` is the number of targets that share the rate of the check for their first probes. */
   #add(target: ProbeTarget, spreadMs: number, rivals: number): void {
-    const place = fractionOf(`${this.#options.agent} ${target.id}`)
+    const place = hashToFraction(`${this.#options.agent} ${target.id}`)
     const { intervalMs, initialDelayMs = 0, maxRate = Number.POSITIVE_INFINITY } = target.check
     const allowedMs = (rivals / maxRate) * 1000
     const front = this.#entries.get(findFront(target)?.id ?? '')
     const delayMs = front?.started ? 0 : initialDelayMs
     const startAt = this.#now() + delayMs + place * Math.min(intervalMs, Math.max(spreadMs, allowedMs))
-    const entry: Entry = {
+    const entry: ScheduleEntry = {
       target,
       started: false,
       hurried: false,
@@ -207,7 +207,7 @@ export class Scheduler {
     this.#fireAt(entry, startAt)
   }
 
-  #remove(entry: Entry): void {
+  #remove(entry: ScheduleEntry): void {
     this.#entries.delete(entry.target.id)
     entry.cancel?.()
     this.#runner.count(entry.target, -1)
@@ -217,7 +217,7 @@ export class Scheduler {
   }
 
   /** With many targets, the probes of a moment start together: waking up costs as much as a probe. */
-  #fireAt(entry: Entry, time: number): void {
+  #fireAt(entry: ScheduleEntry, time: number): void {
     const tickMs = Math.min(TICK_MAX_MS, entry.target.check.intervalMs / TICKS)
     const at = entry.started && this.#entries.size > MANY_TARGETS ? Math.ceil(time / tickMs) * tickMs : time
     entry.cancel = this.#options.clock.after(Math.max(1, at - this.#now()), () => this.#enqueue(entry))
@@ -227,7 +227,7 @@ export class Scheduler {
     return this.#options.clock.monotonicMs()
   }
 
-  #enqueue(entry: Entry): void {
+  #enqueue(entry: ScheduleEntry): void {
     const now = this.#now()
     const isDue = !entry.started || entry.pace.isDue(entry.target, entry.startedAt, now)
     const isStrained = entry.pace.isStrained(entry.target.check, now)
@@ -242,7 +242,7 @@ export class Scheduler {
     this.#runner.enqueue(entry)
   }
 
-  #fire(entry: Entry, waitedFor: SkipReason | undefined): void {
+  #fire(entry: ScheduleEntry, waitedFor: SkipReason | undefined): void {
     const now = this.#now()
     const { check } = entry.target
     const reason = entry.isRunning ? 'still_running' : this.#runner.refuse(entry, false)
@@ -265,7 +265,7 @@ export class Scheduler {
   }
 
   /** A probe that is late by a configured limit, or by its own last one, is no sign that the prober falls behind. */
-  #measure(entry: Entry, reason: SkipReason | undefined, now: number): void {
+  #measure(entry: ScheduleEntry, reason: SkipReason | undefined, now: number): void {
     if (reason === 'too_many_running' && this.#options.maxRunning === undefined)
       return void this.#intervals.noteNoDescriptor()
     if (entry.target.check.keepConnectionMs !== undefined && !this.#runner.canKeep) this.#intervals.noteNoDescriptor()
@@ -281,7 +281,7 @@ export class Scheduler {
    * Sets the timer for this slot, or for the next one if it has passed. Probes missed during a pause of the process are not
    * repeated, and none follows the last one by less than half an interval.
    */
-  #fireInSlot(entry: Entry, slot: number): void {
+  #fireInSlot(entry: ScheduleEntry, slot: number): void {
     const { intervalMs, jitter, downAfterMs } = entry.target.check
     if (downAfterMs !== undefined) this.#moveToTurn(entry)
     entry.slot = Math.max(slot, slotFrom(entry, this.#now()))
@@ -293,14 +293,14 @@ export class Scheduler {
   }
 
   /** Moves the slots to earlier times, so that no probe is late. Only the drift of clocks moves them a little to later ones. */
-  #moveToTurn(entry: Entry): void {
+  #moveToTurn(entry: ScheduleEntry): void {
     const { intervalMs } = entry.target.check
     const slotAt = entry.firstSlotAt + this.#options.clock.wallMs() - this.#now()
     const late = slotAt / intervalMs - this.#turns.phaseOf(entry.target)
     entry.firstSlotAt -= (late - Math.floor(late + DRIFT)) * intervalMs
   }
 
-  readonly #onEnd = (entry: Entry, isExtra: boolean, needsRetry: boolean): void => {
+  readonly #onEnd = (entry: ScheduleEntry, isExtra: boolean, needsRetry: boolean): void => {
     // `onResult` may have removed the target.
     if (this.#entries.get(entry.target.id) !== entry) return
     if (needsRetry && this.#runner.refuse(entry, isExtra) === undefined) return void this.#runner.start(entry, isExtra)
@@ -315,7 +315,7 @@ export class Scheduler {
   }
 
   /** Switches a target to its fast interval and back. It misses no turn, or the next change would take longer than its check says. */
-  #pace(entry: Entry): void {
+  #pace(entry: ScheduleEntry): void {
     const { startedAt } = entry
     const hurriedMs = this.#hurriedMs(entry)
     const hurried = hurriedMs !== undefined
@@ -328,7 +328,7 @@ export class Scheduler {
   }
 
   /** The time between its probes; undefined for the regular schedule. */
-  #hurriedMs({ target, awaitedUntil, sampler, pace }: Entry): number | undefined {
+  #hurriedMs({ target, awaitedUntil, sampler, pace }: ScheduleEntry): number | undefined {
     const { isInTransition, mayFall } = this.#options
     // One failure tells a failover enough. More would take the target down sooner than its check says.
     const isAwaited = this.#now() < awaitedUntil && (sampler.isPassing || !mayFall(target.id))
@@ -340,9 +340,9 @@ export class Scheduler {
 }
 
 export interface SchedulerOptions
-  extends RunnerOptions,
+  extends ProbeRunnerOptions,
     Pick<DoubtsOptions, 'mayFall' | 'onDoubt'>,
-    Pick<QuickOptions, 'scores'> {
+    Pick<QuickSamplesOptions, 'scores'> {
   readonly limits: OriginLimits
   /** Whether a regular probe may begin, given whether its pace allows it. Called once for each. */
   readonly takeTurn: (target: ProbeTarget, isDue: boolean) => boolean
@@ -360,7 +360,7 @@ export interface SchedulerStats extends ProbeCounts {
   readonly targets: number
   /** By name of the check. Removed checks are kept, so that counters never decrease. */
   readonly checks: readonly CheckStats[]
-  readonly behind?: Behind | undefined
+  readonly behind?: LateCheck | undefined
 }
 
 /** On average one first probe starts per millisecond, within these limits. */

@@ -10,7 +10,7 @@ function open() {
   }
   const take = () => {
     const started = world.started.splice(0)
-    return ['urgent', 'cheap', 'costly'].map((lane) => started.filter((one) => one === lane).length)
+    return ['urgent', 'cheap', 'costly'].map((lane) => started.filter((taken) => taken === lane).length)
   }
   return Object.assign(world, { queue, add, take })
 }

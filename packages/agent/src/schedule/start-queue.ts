@@ -1,5 +1,5 @@
 import type { Timing } from '@windrose/system'
-import type { Owner } from './owner-counts.ts'
+import type { TargetOwner } from './owner-counts.ts'
 
 /**
  * The priority of a waiting probe. `urgent`: its result may change a verdict. `cheap`: a routine probe. `costly`: a routine probe with a
@@ -20,15 +20,15 @@ interface Line {
  */
 export class StartQueue {
   readonly #clock: Timing
-  readonly #isCongested: (owner: Owner) => boolean
+  readonly #isCongested: (owner: TargetOwner) => boolean
   readonly #hasRoom: () => boolean
   /** The waiting probes by owner, in the order of their turns. */
-  readonly #lines = new Map<Owner, Line>()
+  readonly #lines = new Map<TargetOwner, Line>()
   #starts = 0
   #isYielding = false
 
   /** The costly probes of an owner wait while it `isCongested`, and all probes wait until there is room. */
-  constructor(clock: Timing, isCongested: (owner: Owner) => boolean, hasRoom: () => boolean = () => true) {
+  constructor(clock: Timing, isCongested: (owner: TargetOwner) => boolean, hasRoom: () => boolean = () => true) {
     this.#clock = clock
     this.#isCongested = isCongested
     this.#hasRoom = hasRoom
@@ -44,13 +44,13 @@ export class StartQueue {
     return waiting > STARTS_IN_A_TURN
   }
 
-  hasWaiting(owner: Owner): boolean {
+  hasWaiting(owner: TargetOwner): boolean {
     const lanes = this.#lines.get(owner)?.lanes
     return lanes !== undefined && ORDER.some((lane) => lanes[lane].size > 0)
   }
 
   /** Queues a probe. Usually `start` is called at once. */
-  add(start: () => void, lane: Lane, owner?: Owner): void {
+  add(start: () => void, lane: Lane, owner?: TargetOwner): void {
     this.#lines
       .getOrInsertComputed(owner, () => ({
         lanes: { urgent: new Set(), cheap: new Set(), costly: new Set() },
@@ -78,7 +78,9 @@ export class StartQueue {
     for (const [owner, line] of this.#lines) {
       const { lanes, starts } = line
       const order = starts % 4 !== 3 ? ORDER : starts % 8 === 3 ? CHEAP_FIRST : COSTLY_FIRST
-      const lane = order.find((one) => lanes[one].size > 0 && (one !== 'costly' || !this.#isCongested(owner)))
+      const lane = order.find(
+        (candidate) => lanes[candidate].size > 0 && (candidate !== 'costly' || !this.#isCongested(owner)),
+      )
       if (lane === undefined) {
         if (lanes.costly.size === 0) this.#lines.delete(owner)
         continue

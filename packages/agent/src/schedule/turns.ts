@@ -14,7 +14,7 @@ export const ALONE: Turn = { index: 0, of: 1 }
  * Knows which targets with `down_after` stand at one site, and spreads the probes of all places over the interval. Three places
  * that probe two endpoints every 6 s then look at their site once a second.
  */
-export class Turns {
+export class ProbeTurns {
   turn: Turn = ALONE
   /** The targets of each site: the names of their checks by their ids. The one that `neighbours` has not returned for the longest time is first. */
   readonly #sites = new Map<string, Map<string, string>>()
@@ -45,7 +45,7 @@ export class Turns {
       .keys()
       .filter((id) => id < target.id)
       .toArray().length
-    return fractionOf(siteOf(target)) + (index + rank / ids.size) / of
+    return hashToFraction(siteOf(target)) + (index + rank / ids.size) / of
   }
 
   /**
@@ -70,7 +70,7 @@ export class Turns {
 }
 
 function ownPhaseOf(target: ProbeTarget): number {
-  return PHASES.getOrInsertComputed(target, () => fractionOf(target.id))
+  return PHASES.getOrInsertComputed(target, () => hashToFraction(target.id))
 }
 
 const PHASES = new WeakMap<ProbeTarget, number>()
@@ -83,6 +83,6 @@ function siteOf({ site, id }: ProbeTarget): string {
 }
 
 /** A number from 0 to below 1 that is the same in every process. */
-export function fractionOf(text: string): number {
+export function hashToFraction(text: string): number {
   return hash('sha256', text, 'buffer').readUInt32BE() / 2 ** 32
 }

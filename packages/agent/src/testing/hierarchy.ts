@@ -35,17 +35,17 @@ export function createHierarchy(recipes: Readonly<Record<string, Recipe>>): Hier
   const directory = mkdtempSync(join(tmpdir(), 'windrose-chains-'))
   const openssl = (...args: string[]) => execFileSync('openssl', args, { cwd: directory, stdio: 'pipe' })
   const read = (file: string): string => readFileSync(join(directory, file), 'utf8')
-  const keyOf = (name: string): string => `${recipes[name]!.as ?? name}.key`
+  const keyFileName = (name: string): string => `${recipes[name]!.as ?? name}.key`
   const stamp = (days: number): string =>
     new Date(Date.now() + days * 86_400_000).toISOString().replace(/[-:T]|\.\d+/g, '')
   for (const [name, recipe] of Object.entries(recipes)) {
     const { by, as, subject = as ?? name, from = -100, to = 900, extensions = ['basicConstraints=CA:TRUE'] } = recipe
-    const key = as === undefined ? [...NEW_KEY, '-keyout', keyOf(name)] : ['-key', keyOf(name)]
+    const key = as === undefined ? [...NEW_KEY, '-keyout', keyFileName(name)] : ['-key', keyFileName(name)]
     openssl('req', '-new', ...key, '-out', 'request', '-subj', `/CN=${subject}`)
     // Before OpenSSL 3.4, only the command `ca` sets the start of a certificate.
     writeFileSync(join(directory, 'settings'), [SETTINGS, ...extensions, ''].join('\n'))
     writeFileSync(join(directory, 'issued'), '')
-    const signer = [...(by === undefined ? ['-selfsign'] : ['-cert', `${by}.pem`]), '-keyfile', keyOf(by ?? name)]
+    const signer = [...(by === undefined ? ['-selfsign'] : ['-cert', `${by}.pem`]), '-keyfile', keyFileName(by ?? name)]
     const settings = ['-config', 'settings', '-name', 'own', ...(extensions.length > 0 ? ['-extensions', 'added'] : [])]
     const dates = ['-startdate', stamp(from), '-enddate', stamp(to)]
     openssl('ca', '-batch', '-notext', ...settings, ...signer, ...dates, '-in', 'request', '-out', `${name}.pem`)
@@ -55,7 +55,7 @@ export function createHierarchy(recipes: Readonly<Record<string, Recipe>>): Hier
   return {
     directory,
     pem,
-    identity: (names) => ({ key: read(keyOf(names.split(' ')[0]!)), cert: pem(names) }),
+    identity: (names) => ({ key: read(keyFileName(names.split(' ')[0]!)), cert: pem(names) }),
     write(content) {
       const path = join(directory, `file-${written++}`)
       writeFileSync(path, content)

@@ -1,6 +1,6 @@
 import type { Socket } from 'node:net'
 import { isListed, type PrefixList } from '@windrose/ip'
-import { Counter, type Exchange, viewOf } from '@windrose/nameserver'
+import { Counter, dataViewOf, type Exchange } from '@windrose/nameserver'
 import { HeaderFault, readProxyHeader } from './proxy-header.ts'
 
 /**
@@ -49,7 +49,7 @@ export class ProxyGate {
     }
     const onData = (octets: Uint8Array): void => {
       received = Buffer.concat([received, octets])
-      const size = readProxyHeader(viewOf(received), received.length, exchange)
+      const size = readProxyHeader(dataViewOf(received), received.length, exchange)
       if (size === HeaderFault.incomplete) return
       socket.off('data', onData).off('close', onClose)
       if (size > 0) onClient(received.subarray(size))
@@ -67,6 +67,9 @@ export class ProxyGate {
 }
 
 /** The gate of a listener; undefined for an ordinary one. */
-export function gateOf({ proxies }: { readonly proxies?: PrefixList }, counters: Float64Array): ProxyGate | undefined {
+export function proxyGateOf(
+  { proxies }: { readonly proxies?: PrefixList },
+  counters: Float64Array,
+): ProxyGate | undefined {
   return proxies && new ProxyGate(proxies, counters)
 }

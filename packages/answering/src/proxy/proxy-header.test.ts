@@ -1,6 +1,6 @@
 import assert from 'node:assert'
 import { formatAddress } from '@windrose/ip'
-import { Exchange, viewOf } from '@windrose/nameserver'
+import { dataViewOf, Exchange } from '@windrose/nameserver'
 import fc from 'fast-check'
 import { LOCAL_HEADER, proxyHeader, rawHeader } from '../testing/proxy-headers.ts'
 import { HeaderFault, PROXY_HEADER_OCTETS_MAX, readProxyHeader } from './proxy-header.ts'
@@ -10,7 +10,7 @@ function read(octets: Uint8Array, isTcp = false) {
   const exchange = new Exchange(octets, octets)
   exchange.source.set([127, 0, 0, 1])
   exchange.takeTransport(isTcp)
-  const size = readProxyHeader(viewOf(octets), octets.length, exchange)
+  const size = readProxyHeader(dataViewOf(octets), octets.length, exchange)
   const { source, family, tcp, isConnected } = exchange
   return { size, client: formatAddress(source.subarray(0, family === 4 ? 4 : 16)), tcp, isConnected }
 }

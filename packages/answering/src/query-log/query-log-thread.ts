@@ -1,6 +1,6 @@
 import { parentPort, workerData } from 'node:worker_threads'
 import { AppendFile } from './append-file.ts'
-import { formatLoggedQuery } from './print-logged-query.ts'
+import { formatLoggedQuery } from './format-logged-query.ts'
 import { QueryRing, SLOTS } from './query-ring.ts'
 
 /** Start data of the thread: one ring per answering thread. */

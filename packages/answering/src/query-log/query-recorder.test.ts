@@ -1,7 +1,7 @@
 import { ambientFrom, Runtime, respond } from '@windrose/nameserver'
 import { composeQuery, exchangeOf, Fixture, type QueryParts } from '../../../nameserver/src/testing/fixture.ts'
 import { WORKER_CELLS, WorkerCell } from '../threads/worker-cells.ts'
-import { formatLoggedQuery } from './print-logged-query.ts'
+import { formatLoggedQuery } from './format-logged-query.ts'
 import { QueryRecorder } from './query-recorder.ts'
 import { QueryRing, RING_OCTETS } from './query-ring.ts'
 

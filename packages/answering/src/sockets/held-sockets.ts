@@ -1,4 +1,4 @@
-import { isWildcard } from '@windrose/ip'
+import { isUnspecifiedAddress } from '@windrose/ip'
 import type { Libc } from '@windrose/system'
 import type { ListenAddress } from '../threads/thread-data.ts'
 import * as linux from './linux.ts'
@@ -46,7 +46,7 @@ export class HeldSockets {
   inTheWayOf(wanted: ListenAddress): ListenAddress | undefined {
     if (this.has(wanted)) return undefined
     const others = this.#left.filter(({ port, family }) => port === wanted.port && family === wanted.family)
-    return others.find(({ address }) => isWildcard(address) || isWildcard(wanted.address))
+    return others.find(({ address }) => isUnspecifiedAddress(address) || isUnspecifiedAddress(wanted.address))
   }
 
   /** Removes and returns the descriptors of the sockets bound to this address. The caller must close them. */

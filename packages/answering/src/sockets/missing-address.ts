@@ -1,5 +1,5 @@
 import { createSocket } from 'node:dgram'
-import { isWildcard, readAddress } from '@windrose/ip'
+import { isUnspecifiedAddress, readAddress } from '@windrose/ip'
 import type { Libc } from '@windrose/system'
 import { errnoCode, ListenError } from '../listen-error.ts'
 import type { ListenAddress } from '../threads/thread-data.ts'
@@ -11,7 +11,7 @@ import { bindFreely, SocketError, setOption } from './udp-socket.ts'
  * a local route gives, and has IPv6 addresses that failed duplicate address detection.
  */
 export async function isMissing({ address, family }: Pick<ListenAddress, 'address' | 'family'>): Promise<boolean> {
-  if (isWildcard(address)) return false
+  if (isUnspecifiedAddress(address)) return false
   const socket = createSocket(family === 6 ? 'udp6' : 'udp4')
   const code = await new Promise<string | undefined>((resolve) => {
     socket.once('error', (error: NodeJS.ErrnoException) => resolve(error.code))

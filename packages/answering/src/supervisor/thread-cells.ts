@@ -1,7 +1,7 @@
 /** The meaning of cells that count by the numbering of a snapshot. */
-export interface Layout<Counted> {
+export interface CellLayout<Counted> {
   /** Whether two snapshots have the same cells. */
-  readonly isSame: (one: Counted, other: Counted) => boolean
+  readonly isSame: (a: Counted, b: Counted) => boolean
   /** A name for each cell, which stays the same over reloads; empty for a cell that is not used. */
   readonly names: (snapshot: Counted) => readonly string[]
 }
@@ -13,7 +13,7 @@ export interface Layout<Counted> {
  * count in them.
  */
 export class ThreadCells<Counted> {
-  readonly #layout: Layout<Counted>
+  readonly #layout: CellLayout<Counted>
   #snapshot: Counted | undefined
   #names: readonly string[] = []
   #cells: Float64Array = new Float64Array()
@@ -22,7 +22,7 @@ export class ThreadCells<Counted> {
   /** Old cells that the thread uses until it takes version `until`, with the position of each in the current layout. */
   #left: { readonly cells: Float64Array; readonly places: Int32Array; readonly until: number }[] = []
 
-  constructor(layout: Layout<Counted>) {
+  constructor(layout: CellLayout<Counted>) {
     this.#layout = layout
   }
 

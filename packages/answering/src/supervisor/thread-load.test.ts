@@ -1,6 +1,6 @@
 import { createSiteShares } from '@windrose/steering'
 import { ThreadCells } from './thread-cells.ts'
-import { type CountedSnapshot, LOAD_LAYOUT, nameLoad } from './thread-load.ts'
+import { type CountedSnapshot, LOAD_LAYOUT, labelLoadCells } from './thread-load.ts'
 
 /** Services by name, each with the sites of its pools. */
 function services(pools: Readonly<Record<string, readonly string[]>>): CountedSnapshot {
@@ -41,7 +41,7 @@ test('a pool without a site, such as a last resort, turns no answers into moves'
   const load = new ThreadCells(LOAD_LAYOUT)
   load.cellsOf(snapshot, 0).set([1, 2, 3, 4])
   expect(read(load, 0)).toEqual({ 'web/fra': 1, 'web/sorry': 2, 'api/fra': 3, 'api/iad': 4 })
-  expect(nameLoad(snapshot, load.read(0)).moved).toEqual([])
+  expect(labelLoadCells(snapshot, load.read(0)).moved).toEqual([])
 })
 
 test('a snapshot of the same configuration uses the same load cells', () => {

@@ -1,14 +1,14 @@
 import { countLoadCells, countPools, type Snapshot } from '@windrose/nameserver'
 import { formatPoolId, type PoolId } from '@windrose/text'
-import type { Layout } from './thread-cells.ts'
+import type { CellLayout } from './thread-cells.ts'
 
 /** The parts of a snapshot that determine the layout of the load cells. */
 export type CountedSnapshot = Pick<Snapshot, 'services' | 'shares' | 'epochs'>
 
 /** The cells of `countLoadCells`: answers by pool, and answers that sent clients to another site than they prefer. */
-export const LOAD_LAYOUT: Layout<CountedSnapshot> = {
+export const LOAD_LAYOUT: CellLayout<CountedSnapshot> = {
   // The same epochs mean the same configuration. Added endpoints belong to existing pools.
-  isSame: (one, other) => one.epochs === other.epochs,
+  isSame: (a, b) => a.epochs === b.epochs,
   names: nameCells,
 }
 
@@ -31,7 +31,7 @@ export interface CountedLoad {
 }
 
 /** Gives the load cells their names. `sums` are the cells of all threads together. */
-export function nameLoad({ services, shares }: CountedSnapshot, sums: Float64Array): CountedLoad {
+export function labelLoadCells({ services, shares }: CountedSnapshot, sums: Float64Array): CountedLoad {
   let cell = 0
   const pools = services.flatMap(({ name: service, pools: all }) =>
     all.map(({ siteName: site }) => ({ service, site, answers: sums[cell++]! })),

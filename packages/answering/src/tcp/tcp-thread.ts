@@ -1,7 +1,7 @@
 import { parentPort } from 'node:worker_threads'
 import { COUNTER_CELLS, Counter, type Exchange, Runtime, respond } from '@windrose/nameserver'
 import { loadLibc, preferThread, shrinkHeapSoon } from '@windrose/system'
-import { gateOf } from '../proxy/proxy-gate.ts'
+import { proxyGateOf } from '../proxy/proxy-gate.ts'
 import { QueryRecorder } from '../query-log/query-recorder.ts'
 import { QueryRing } from '../query-log/query-ring.ts'
 import { ThreadRelay } from '../relay/thread-relay.ts'
@@ -43,7 +43,7 @@ const sampler = new QuerySampler(new SampleRing(data.samples), data.cells, runti
 const barrier = new ExceptionBarrier(runtime, (event) => parentPort!.postMessage(event))
 const answer = barrier.around(sampler.around((exchange) => recorder.answer(exchange)))
 const connections = new TcpConnections(answer, data.tcp, takeUpdates, barrier.aroundTransfer(transfer), relay.listen())
-const listeners = data.listen.map((address) => new TcpListener(address, connections, gateOf(address, counters)))
+const listeners = data.listen.map((address) => new TcpListener(address, connections, proxyGateOf(address, counters)))
 if (data.warmUp) {
   // Not counted.
   const apart = new Runtime({ ...ambient, counters: new Float64Array(COUNTER_CELLS) }, data.snapshot)

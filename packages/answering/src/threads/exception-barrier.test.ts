@@ -1,6 +1,6 @@
 import assert from 'node:assert'
 import { EdnsOption, type Message, parseMessage, Rcode } from '@windrose/dns'
-import { Counter, respond, viewOf } from '@windrose/nameserver'
+import { Counter, dataViewOf, respond } from '@windrose/nameserver'
 import { composeQuery, exchangeOf, Fixture, makeKey } from '../../../nameserver/src/testing/fixture.ts'
 import type { ThreadEvent } from '../answering-event.ts'
 import { ExceptionBarrier } from './exception-barrier.ts'
@@ -67,7 +67,7 @@ test.each(['web', 'www', 'flat', 'missing'])(
       const exchange = exchangeOf(query, {})
       const slot = new Uint8Array(1232)
       slot.set(query)
-      exchange.takeInPlace(slot, viewOf(slot), query.length)
+      exchange.takeInPlace(slot, dataViewOf(slot), query.length)
       const length = barrier.around(() => withBugAt(nth, () => respond(exchange, fixture.runtime)))(exchange)
       if (fixture.count('exceptions') === 0) break
       const failure = { id, questions, rcode: Rcode.SERVFAIL, answers: [], authorities: [], edns: { dnssecOk: true } }

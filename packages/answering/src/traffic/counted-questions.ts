@@ -1,7 +1,7 @@
 import { formatName, formatRcode, formatRtype } from '@windrose/dns'
 import { Counter, type Snapshot, TYPE_CELLS } from '@windrose/nameserver'
 import { APEX, nodeName, openZones } from '@windrose/zone'
-import type { Layout } from '../supervisor/thread-cells.ts'
+import type { CellLayout } from '../supervisor/thread-cells.ts'
 
 /** Exact numbers of queries since the start, without those that are 0. Clients cannot add a key. */
 export type CountedQuestions = Readonly<Record<'services' | 'zones' | 'types' | 'rcodes', ReadonlyMap<string, number>>>
@@ -9,14 +9,14 @@ export type CountedQuestions = Readonly<Record<'services' | 'zones' | 'types' | 
 type Asked = Pick<Snapshot, 'services' | 'zones' | 'epochs'>
 
 /** The cells of `countQuestionCells`. */
-export const QUESTION_LAYOUT: Layout<Asked> = {
-  isSame: (one, other) => one.epochs === other.epochs && one.zones === other.zones,
+export const QUESTION_LAYOUT: CellLayout<Asked> = {
+  isSame: (a, b) => a.epochs === b.epochs && a.zones === b.zones,
   // The space keeps a service apart from a zone of the same name.
   names: ({ services, zones }) => [...services.map(({ name }) => `service ${name}`), ...apexesOf(zones)],
 }
 
 /** Gives the counts of queries their names. `questions` and `counters` are the sums of all threads. */
-export function nameQuestions(snapshot: Asked, questions: Float64Array, counters: Float64Array): CountedQuestions {
+export function labelQuestionCells(snapshot: Asked, questions: Float64Array, counters: Float64Array): CountedQuestions {
   const { services, zones } = snapshot
   const apexes = apexesOf(zones)
   const rcodes = sumBy(counters.subarray(Counter.rcodes, Counter.rcodes + 16), formatRcode)
@@ -38,7 +38,7 @@ function sumBy(cells: Float64Array, name: (cell: number) => string): Map<string,
   return sums
 }
 
-/** The label of a type. Types without a name are all `other`. */
+/** The label of a type. Types without a name are all `b`. */
 function nameType(rtype: number): string {
   const name = formatRtype(rtype)
   return name.startsWith('TYPE') ? 'other' : name

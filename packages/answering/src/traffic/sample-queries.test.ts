@@ -32,7 +32,7 @@ test('draws every query of light traffic, with its name, resolver and client sub
   withSubnet.query.subnetAddress.set([198, 51, 100])
   for (const exchange of [withSubnet, exchangeOf('www.example.')]) answer(exchange)
   const resolver = Uint8Array.of(192, 0, 2, 1)
-  expect(samples.take(0).map((one) => ({ ...one, qname: formatName(one.qname) }))).toMatchObject([
+  expect(samples.take(0).map((sample) => ({ ...sample, qname: formatName(sample.qname) }))).toMatchObject([
     { weight: 1, qname: longest, resolver, subnet: Uint8Array.of(198, 51, 100, 0) },
     { weight: 1, qname: 'www.example.', resolver, subnet: undefined },
   ])

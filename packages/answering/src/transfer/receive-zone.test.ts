@@ -18,7 +18,7 @@ import { openQuery, TsigSession } from './tsig.ts'
 
 const nameOf = (text: string): Name => readName(text) as Name
 const APEX = nameOf('example.org.')
-const keyOf = (secret: string, name = 'fleet'): TsigKey =>
+const makeTsigKey = (secret: string, name = 'fleet'): TsigKey =>
   readTsigKey(`key "${name}" { algorithm hmac-sha256; secret "${secret}"; };`) as TsigKey
 
 const record = (owner: string, rtype: number, rdata: number[]): Rr => ({
@@ -118,12 +118,12 @@ test('a transfer without an end is aborted at 128 MiB', async () => {
 })
 
 test('an unsigned answer is refused if a key is configured', async () => {
-  const received = await withPrimary(() => undefined, { key: keyOf('c2VjcmV0') })
+  const received = await withPrimary(() => undefined, { key: makeTsigKey('c2VjcmV0') })
   expect(received).toEqual({ kind: 'failed', reason: expect.stringContaining('not signed') })
 })
 
 test('a signed transfer is refused if its last message is not signed', async () => {
-  const key = keyOf('c2VjcmV0')
+  const key = makeTsigKey('c2VjcmV0')
   const signing = (count: number): Promise<ReceivedZone> =>
     withPrimary(
       (socket, answer) => socket.write(Buffer.concat([answer(soa(7)), answer(A, soa(7))])),
@@ -137,17 +137,17 @@ test('a signed transfer is refused if its last message is not signed', async () 
 describe('signatures', () => {
   const query = composeMessage(queryMessage({ qname: APEX, qtype: Rtype.AXFR, id: 1 }))
   /** Signs the first message of the answer as the other side would: the same octets, preceded by the signature of the request. */
-  const at = (seconds: number, key = keyOf('c2VjcmV0')): Uint8Array =>
+  const at = (seconds: number, key = makeTsigKey('c2VjcmV0')): Uint8Array =>
     new TsigSession(key, () => seconds * 1000).sign(query)
 
   test('the signature of the query is not valid for the answer', () => {
-    const session = new TsigSession(keyOf('c2VjcmV0'), () => 1000)
+    const session = new TsigSession(makeTsigKey('c2VjcmV0'), () => 1000)
     expect(session.check(session.sign(query))).toBe('the signature is wrong')
     expect(session.isComplete).toBe(false)
   })
 
   test('a signature with another key is reported as such', () => {
-    expect(new TsigSession(keyOf('c2VjcmV0'), () => 1000).check(at(1, keyOf('c2VjcmV0', 'other')))).toMatch(
+    expect(new TsigSession(makeTsigKey('c2VjcmV0'), () => 1000).check(at(1, makeTsigKey('c2VjcmV0', 'other')))).toMatch(
       'another key',
     )
   })

@@ -5,7 +5,7 @@ import {
   equalNames,
   formatRcode,
   formatRr,
-  isNewer,
+  isNewerSerial,
   type Name,
   parseMessage,
   queryMessage,
@@ -64,7 +64,7 @@ export async function receiveZone(primary: ServerAddress, request: ZoneRequest):
     const messages = readMessages(socket)
     const times = readSoa((await ask(socket, messages, Rtype.SOA, request)).soa)
     if (times.serial === request.serial || times.serial === request.refused) return { kind: 'current', ...times }
-    if (request.serial !== undefined && !isNewer(times.serial, request.serial)) {
+    if (request.serial !== undefined && !isNewerSerial(times.serial, request.serial)) {
       // Another primary may have a newer copy.
       throw new Error(
         `its serial ${times.serial} is older than ${request.serial} here: raise it there, or run "windrose zone retransfer"`,

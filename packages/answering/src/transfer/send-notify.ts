@@ -5,7 +5,7 @@ import type { TsigKey } from '@windrose/nameserver'
 import { TsigSession } from './tsig.ts'
 
 /** The zone that a NOTIFY announces, and how to send it. */
-export interface Notification {
+export interface NotifyRequest {
   readonly apex: Name
   readonly key: TsigKey | undefined
   /** The source address, because secondaries accept NOTIFY only from known addresses. If undefined, the system chooses. */
@@ -20,7 +20,7 @@ export interface Notification {
  */
 export function sendNotify(
   secondary: ServerAddress,
-  { apex, key, from, now }: Notification,
+  { apex, key, from, now }: NotifyRequest,
 ): Promise<string | undefined> {
   const id = randomInt(0x10000)
   const { edns: _, ...query } = queryMessage({ qname: apex, qtype: Rtype.SOA, id })

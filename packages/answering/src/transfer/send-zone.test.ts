@@ -20,9 +20,9 @@ import { TsigSession } from './tsig.ts'
 const APEX = readName('example.org.') as Name
 const NOW = 1_800_000_000_000
 const SOURCE = { source: Uint8Array.of(192, 0, 2, 7), family: 4 } as const
-const keyOf = (name: string, secret = 'c2VjcmV0'): TsigKey =>
+const makeTsigKey = (name: string, secret = 'c2VjcmV0'): TsigKey =>
   readTsigKey(`key "${name}" { algorithm hmac-sha512; secret "${secret}"; };`) as TsigKey
-const fleet = keyOf('fleet')
+const fleet = makeTsigKey('fleet')
 
 function copyOf(records: string, rules: Omit<ZoneCopy, 'image'> = {}): ZoneCopy {
   const text = `$TTL 300\n@ SOA ns hostmaster 7 1h 15m 1w 60\n@ NS ns\nns A 192.0.2.53\n${records}`
@@ -74,11 +74,16 @@ test('a missing message makes the next signature wrong', () => {
 
 test.each<[string, Omit<ZoneCopy, 'image'>, Asking, string]>([
   ['without the key', { key: fleet }, {}, 'the query is not signed'],
-  ['with another key', { key: fleet }, { session: new TsigSession(keyOf('other'), () => NOW) }, 'BADKEY, unknown key'],
+  [
+    'with another key',
+    { key: fleet },
+    { session: new TsigSession(makeTsigKey('other'), () => NOW) },
+    'BADKEY, unknown key',
+  ],
   [
     'with another secret',
     { key: fleet },
-    { session: new TsigSession(keyOf('fleet', 'b3RoZXI='), () => NOW) },
+    { session: new TsigSession(makeTsigKey('fleet', 'b3RoZXI='), () => NOW) },
     'BADSIG, the secrets differ',
   ],
   [
@@ -101,7 +106,7 @@ test.each<[string, Omit<ZoneCopy, 'image'>, Asking, string]>([
 })
 
 test('a zone with its own key is not transferred with the key of another zone of the server', () => {
-  const own = keyOf('own', 'b3du')
+  const own = makeTsigKey('own', 'b3du')
   const copy = copyOf('', { key: own })
   expect(ask(copy, { session: new TsigSession(fleet, () => NOW) })).toBeUndefined()
   expect(events).toEqual(['refused to transfer example.org. to 192.0.2.7: BADKEY, unknown key'])

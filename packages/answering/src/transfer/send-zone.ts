@@ -3,7 +3,7 @@ import {
   equalNames,
   formatName,
   HEADER_OCTETS,
-  isNewer,
+  isNewerSerial,
   type Message,
   parseMessage,
   type Question,
@@ -81,7 +81,9 @@ export function sendZone(
   }
   const [known] = message.authorities
   const isCurrent =
-    question.qtype === Rtype.IXFR && known?.rtype === Rtype.SOA && !isNewer(readSoa(soa).serial, readSoa(known).serial)
+    question.qtype === Rtype.IXFR &&
+    known?.rtype === Rtype.SOA &&
+    !isNewerSerial(readSoa(soa).serial, readSoa(known).serial)
   if (isCurrent) return composeTransfer(message, [[soa]], opened?.session)
   const sent = { kind: 'zone_sent', message: `transferred ${subject}: serial ${readSoa(soa).serial}` } as const
   const rrsets = wholeZone(copy, sign, Math.floor(now() / 1000))

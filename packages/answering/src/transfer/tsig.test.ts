@@ -4,7 +4,7 @@ import { readTsigKey } from '../../../config/src/zones/tsig-key.ts'
 import { checkTsig, TsigSession } from './tsig.ts'
 
 const NOW = 1_800_000_000
-const keyOf = (name: string, secret = 'c2VjcmV0'): TsigKey =>
+const makeTsigKey = (name: string, secret = 'c2VjcmV0'): TsigKey =>
   readTsigKey(`key "${name}" { algorithm hmac-sha256; secret "${secret}"; };`) as TsigKey
 const query = composeMessage(queryMessage({ qname: readName('example.org.') as Name, qtype: Rtype.SOA, id: 77 }))
 const answer = composeMessage({ ...(parseMessage(query) as Message), qr: true })
@@ -15,34 +15,34 @@ test('a key is read without its comments, and its secret may contain two slashes
 })
 
 test.each(['', '=', 'A', 'c2VjcmV'])('a secret that is not base64 is refused: "%s"', (secret) => {
-  expect(keyOf('a', secret)).toEqual({ problem: 'has no secret in base64' })
+  expect(makeTsigKey('a', secret)).toEqual({ problem: 'has no secret in base64' })
 })
 
 test('the answer to a signed query is signed with the same key', () => {
-  const client = new TsigSession(keyOf('b'), () => NOW * 1000)
-  const signed = checkTsig(client.sign(query), [keyOf('a'), keyOf('b', 'b3RoZXI='), keyOf('b')], NOW)!
+  const client = new TsigSession(makeTsigKey('b'), () => NOW * 1000)
+  const signed = checkTsig(client.sign(query), [makeTsigKey('a'), makeTsigKey('b', 'b3RoZXI='), makeTsigKey('b')], NOW)!
   const octets = signed.sign(answer)
   expect([signed.isAccepted, client.check(octets), client.isComplete]).toEqual([true, undefined, true])
   expect(octets.length).toBeLessThanOrEqual(answer.length + signed.octets)
 })
 
 test('a TSIG record outside the additional section is no signature', () => {
-  const signed = Buffer.from(new TsigSession(keyOf('a'), () => NOW * 1000).sign(query))
+  const signed = Buffer.from(new TsigSession(makeTsigKey('a'), () => NOW * 1000).sign(query))
   // Its record moves to the answer section.
   signed.writeUInt16BE(1, 6)
   signed.writeUInt16BE(0, 10)
-  expect(checkTsig(signed, [keyOf('a')], NOW)).toBeUndefined()
-  expect(new TsigSession(keyOf('a'), () => NOW * 1000).check(signed)).toMatch(/not signed/)
+  expect(checkTsig(signed, [makeTsigKey('a')], NOW)).toBeUndefined()
+  expect(new TsigSession(makeTsigKey('a'), () => NOW * 1000).check(signed)).toMatch(/not signed/)
 })
 
 test.each([
-  ['BADKEY', keyOf('unknown'), NOW],
-  ['BADSIG', keyOf('a', 'b3RoZXI='), NOW],
-  ['BADTIME', keyOf('a'), NOW - 301],
-  ['BADTIME', keyOf('a'), NOW + 301],
+  ['BADKEY', makeTsigKey('unknown'), NOW],
+  ['BADSIG', makeTsigKey('a', 'b3RoZXI='), NOW],
+  ['BADTIME', makeTsigKey('a'), NOW - 301],
+  ['BADTIME', makeTsigKey('a'), NOW + 301],
 ])('a query that is not accepted gets the error %s', (error, key, seconds) => {
   const client = new TsigSession(key, () => seconds * 1000)
-  const signed = checkTsig(client.sign(query), [keyOf('a')], NOW)!
+  const signed = checkTsig(client.sign(query), [makeTsigKey('a')], NOW)!
   const octets = signed.sign(answer)
   expect([signed.isAccepted, client.check(octets)]).toEqual([false, expect.stringContaining(error)])
   expect(octets.length).toBeLessThanOrEqual(answer.length + signed.octets)
@@ -65,14 +65,14 @@ test.each([
   [31, 'BADTRUNC'],
   [33, 'malformed'],
 ])('a query with %i octets of the right signature is refused as %s', (length, error) => {
-  const client = new TsigSession(keyOf('a'), () => NOW * 1000)
-  const signed = checkTsig(withMacLength(client.sign(query), length), [keyOf('a')], NOW)
+  const client = new TsigSession(makeTsigKey('a'), () => NOW * 1000)
+  const signed = checkTsig(withMacLength(client.sign(query), length), [makeTsigKey('a')], NOW)
   expect(signed?.isAccepted).not.toBe(true)
   expect(signed === undefined ? 'malformed' : client.check(signed.sign(answer))).toContain(error)
 })
 
 test('an answer with a truncated signature is not accepted', () => {
-  const client = new TsigSession(keyOf('a'), () => NOW * 1000)
-  const signed = checkTsig(client.sign(query), [keyOf('a')], NOW)!
+  const client = new TsigSession(makeTsigKey('a'), () => NOW * 1000)
+  const signed = checkTsig(client.sign(query), [makeTsigKey('a')], NOW)!
   expect(client.check(withMacLength(signed.sign(answer), 16))).toBe('the signature is wrong')
 })

@@ -23,17 +23,17 @@ export class TsigSession {
 
   /** Adds the TSIG record to the next message. */
   sign(message: Uint8Array): Uint8Array {
-    return this.#sign(message, printTimers(this.#now()), NO_ERROR)
+    return this.#sign(message, encodeTimers(this.#now()), NO_ERROR)
   }
 
   /** Signs the answer to a query whose clock differs too much from ours: it has the query's time, then ours (RFC 8945 5.2.3). */
   signLate(message: Uint8Array, { timers }: Tsig): Uint8Array {
-    return this.#sign(message, timers, printError(BADTIME, printTimers(this.#now()).subarray(0, 6)))
+    return this.#sign(message, timers, encodeError(BADTIME, encodeTimers(this.#now()).subarray(0, 6)))
   }
 
   /** Signs the answer to a query whose signature is right, but truncated (RFC 8945 5.2.4). */
   signTruncated(message: Uint8Array): Uint8Array {
-    return this.#sign(message, printTimers(this.#now()), printError(BADTRUNC))
+    return this.#sign(message, encodeTimers(this.#now()), encodeError(BADTRUNC))
   }
 
   /** Checks the next message of the answer. Returns undefined if it is valid so far, otherwise the problem. */
@@ -65,7 +65,7 @@ export class TsigSession {
     const bare = Buffer.from(message.subarray(0, tsig.start))
     bare.writeUInt16BE(tsig.originalId, 0)
     bare.writeUInt16BE(bare.readUInt16BE(10) - 1, 10)
-    const mac = this.#digest(bare, tsig.timers, printError(tsig.error, tsig.other))
+    const mac = this.#digest(bare, tsig.timers, encodeError(tsig.error, tsig.other))
     const { length } = tsig.mac
     if (length === 0) return BADSIG
     if (length > mac.length || length < Math.max(MAC_OCTETS_MIN, mac.length / 2)) return Rcode.FORMERR
@@ -142,7 +142,7 @@ export const checkTsig: CheckTsig = (query, keys, now) => {
     octets: tsig.name.length + tsig.algorithm.length + TSIG_REST,
     sign: (answer) => {
       if (session === undefined) {
-        return withTsig(answer, tsig.name, tsig.algorithm, tsig.timers, new Uint8Array(0), printError(error))
+        return withTsig(answer, tsig.name, tsig.algorithm, tsig.timers, new Uint8Array(0), encodeError(error))
       }
       if (error === BADTRUNC) return session.signTruncated(answer)
       return error === 0 ? session.sign(answer) : session.signLate(answer, tsig)
@@ -220,14 +220,14 @@ function u16(value: number): Buffer {
   return Buffer.of(value >> 8, value & 0xff)
 }
 
-function printTimers(now: number): Buffer {
+function encodeTimers(now: number): Buffer {
   const timers = Buffer.alloc(8)
   timers.writeUIntBE(Math.floor(now / 1000), 0, 6)
   timers.writeUInt16BE(FUDGE_S, 6)
   return timers
 }
 
-function printError(error: number, other: Uint8Array = new Uint8Array(0)): Buffer {
+function encodeError(error: number, other: Uint8Array = new Uint8Array(0)): Buffer {
   return Buffer.concat([u16(error), u16(other.length), other])
 }
 
@@ -235,7 +235,7 @@ function printError(error: number, other: Uint8Array = new Uint8Array(0)): Buffe
 const FUDGE_S = 300
 /** Class ANY, TTL 0. */
 const CLASS_AND_TTL: Buffer = Buffer.of(0, Rclass.ANY, 0, 0, 0, 0)
-const NO_ERROR: Buffer = printError(0)
+const NO_ERROR: Buffer = encodeError(0)
 /** Octets of type, class, TTL and length, the fixed rdata fields, the longest signature (SHA-512), and a time. */
 const TSIG_REST = 10 + 16 + 64 + 6
 /** The shortest signature that is accepted (RFC 8945 5.2.2.1). */

@@ -1,6 +1,6 @@
 import { readDuration } from '@windrose/text'
 import * as z from 'zod'
-import { type BodyOf, named, type Routes } from '../route.ts'
+import { type BodyOf, named, type RouteTable } from '../route.ts'
 import { textFor } from './fields.ts'
 import { OverrideBody } from './overrides.ts'
 
@@ -58,4 +58,4 @@ export const ALERT_ROUTES = {
     // The body of a webhook is not the operator's to choose.
     inQuery: ['target', 'for'],
   },
-} as const satisfies Routes
+} as const satisfies RouteTable

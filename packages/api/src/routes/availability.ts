@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import { type BodyOf, named, type Routes } from '../route.ts'
+import { type BodyOf, named, type RouteTable } from '../route.ts'
 import { teamName } from './changes/rollouts.ts'
 import { count, moment, share, textFor, time, wholeNumber } from './fields.ts'
 
@@ -137,4 +137,4 @@ export const AVAILABILITY_ROUTES = {
     output: AvailabilityMinutesBody,
     errors: [404],
   },
-} as const satisfies Routes
+} as const satisfies RouteTable

@@ -1,6 +1,6 @@
 import { readDuration } from '@windrose/text'
 import * as z from 'zod'
-import { type BodyOf, named, type Routes } from '../route.ts'
+import { type BodyOf, named, type RouteTable } from '../route.ts'
 import { line, textFor, time } from './fields.ts'
 import { ReachedServers } from './overrides.ts'
 
@@ -79,4 +79,4 @@ export const CHALLENGE_ROUTES = {
     }),
     output: ChallengesClearedBody,
   },
-} as const satisfies Routes
+} as const satisfies RouteTable

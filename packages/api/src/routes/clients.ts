@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import { type BodyOf, named, type Routes } from '../route.ts'
+import { type BodyOf, named, type RouteTable } from '../route.ts'
 import { moment, share } from './fields.ts'
 import { countryParts, MoveBody, SimulationBody, SiteShareBody, WeightedBody } from './what-if/simulation.ts'
 
@@ -69,4 +69,4 @@ export const CLIENT_ROUTES = {
     output: ClientsBody,
     errors: [404, 422, 503],
   },
-} as const satisfies Routes
+} as const satisfies RouteTable

@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import { type BodyOf, named, type Routes } from '../route.ts'
+import { type BodyOf, named, type RouteTable } from '../route.ts'
 import { lostServers, OVERRIDE_FIELDS, OverrideBody, OverrideMadeBody, ReachedServers } from './overrides.ts'
 
 export type DrainBody = BodyOf<typeof DrainBody>
@@ -137,4 +137,4 @@ export const DEPLOY_ROUTES = {
     summary: "After a successful deploy, end the drains that the owner's earlier deploys of its target have abandoned",
     output: TakenOverBody,
   },
-} as const satisfies Routes
+} as const satisfies RouteTable

@@ -1,6 +1,6 @@
 import { readDuration } from '@windrose/text'
 import * as z from 'zod'
-import type { BodyOf, Routes } from '../route.ts'
+import type { BodyOf, RouteTable } from '../route.ts'
 import { ClientsBody } from './clients.ts'
 import { line, share, target, textFor, time, Weight } from './fields.ts'
 import { OverrideBody, ReachedServers } from './overrides.ts'
@@ -71,4 +71,4 @@ export const DRILL_ROUTES = {
     output: DrillBody,
     errors: [404],
   },
-} as const satisfies Routes
+} as const satisfies RouteTable

@@ -2,7 +2,7 @@ import { ROOT, readName, rtypeOf } from '@windrose/dns'
 import { readAreaKey } from '@windrose/geo'
 import { readAddress, readClientCode } from '@windrose/ip'
 import * as z from 'zod'
-import { type BodyOf, named, type Routes, type Sent } from '../route.ts'
+import { type BodyOf, named, type RequestOf, type RouteTable } from '../route.ts'
 import { type InvalidText, moment, share, textFor, time, wholeNumber } from './fields.ts'
 
 /** A number of networks for each address family. */
@@ -219,7 +219,7 @@ function clientsOf(text: string) {
 }
 
 /** The request for an explanation. */
-export type ExplainRequest = Sent<typeof ExplainRequest>
+export type ExplainRequest = RequestOf<typeof ExplainRequest>
 export const ExplainRequest = z
   .strictObject({
     name: textFor((text) => readName(text, ROOT))
@@ -258,4 +258,4 @@ export const EXPLANATION_ROUTES = {
     output: () => z.union([ExplanationBody(), AreaExplanationBody()]),
     errors: [503],
   },
-} as const satisfies Routes
+} as const satisfies RouteTable

@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import { type BodyOf, named, type Routes } from '../route.ts'
+import { type BodyOf, named, type RouteTable } from '../route.ts'
 import { limit, moment, time, wholeNumber } from './fields.ts'
 import { OverrideBody } from './overrides.ts'
 
@@ -165,4 +165,4 @@ export const HISTORY_ROUTES = {
     input: z.strictObject(range),
     output: LoadHistoryBody,
   },
-} as const satisfies Routes
+} as const satisfies RouteTable

@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import { type BodyOf, named, type Routes } from '../route.ts'
+import { type BodyOf, named, type RouteTable } from '../route.ts'
 import { teamName } from './changes/rollouts.ts'
 import { limit, moment, time } from './fields.ts'
 import { DestinationsBody, endedAs, IncidentReportBody, moved, weighted } from './incident-report.ts'
@@ -145,4 +145,4 @@ export const INCIDENT_ROUTES = {
     errors: [404],
     quota: 'listings',
   },
-} as const satisfies Routes
+} as const satisfies RouteTable

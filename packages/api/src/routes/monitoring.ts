@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import type { Routes } from '../route.ts'
+import type { RouteTable } from '../route.ts'
 import { teamName } from './changes/rollouts.ts'
 import { ReadyBody } from './status.ts'
 
@@ -86,4 +86,4 @@ export const MONITORING_ROUTES = {
     output: TestBody,
     errors: [404, 409],
   },
-} as const satisfies Routes
+} as const satisfies RouteTable

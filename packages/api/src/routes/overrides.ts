@@ -1,6 +1,6 @@
 import { readDuration } from '@windrose/text'
 import * as z from 'zod'
-import { type BodyOf, named, type Routes } from '../route.ts'
+import { type BodyOf, named, type RouteTable } from '../route.ts'
 import { line, moment, target, textFor, time } from './fields.ts'
 
 const ACTIONS = ['drain', 'down', 'up'] as const
@@ -234,4 +234,4 @@ export const OVERRIDE_ROUTES = {
     output: OverridesClearedBody,
     errors: [404],
   },
-} as const satisfies Routes
+} as const satisfies RouteTable

@@ -1,6 +1,6 @@
 import { PUSH_STATUSES } from '@windrose/health'
 import * as z from 'zod'
-import type { Routes } from '../route.ts'
+import type { RouteTable } from '../route.ts'
 import { line } from './fields.ts'
 
 /** The route with which endpoints report their own health. */
@@ -19,4 +19,4 @@ export const PUSH_ROUTES = {
     statuses: [204],
     errors: [404],
   },
-} as const satisfies Routes
+} as const satisfies RouteTable

@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import { type BodyOf, named, type Routes } from '../route.ts'
+import { type BodyOf, named, type RouteTable } from '../route.ts'
 import { teamName } from './changes/rollouts.ts'
 import { count } from './fields.ts'
 import { VerdictBody } from './history.ts'
@@ -17,7 +17,7 @@ const check = () =>
 const isPassive = () =>
   z.literal(true).exactOptional().describe('present if the verdict is down only because it is passive')
 
-const sight = () =>
+const vantageResult = () =>
   z.object({
     vantage: z.string(),
     name: z.string(),
@@ -92,7 +92,9 @@ export const ServiceBody = named('ServiceBody', () =>
     checks: z.array(check()),
     endpoints: z
       .array(
-        EndpointBody().extend({ seen: z.array(sight()).describe('the result from each server and agent that votes') }),
+        EndpointBody().extend({
+          seen: z.array(vantageResult()).describe('the result from each server and agent that votes'),
+        }),
       )
       .describe('at most 100, unhealthy endpoints first'),
     endpointsLeftOut: count,
@@ -144,4 +146,4 @@ export const SERVICE_ROUTES = {
     output: ServiceBody,
     errors: [404],
   },
-} as const satisfies Routes
+} as const satisfies RouteTable

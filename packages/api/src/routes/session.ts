@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import { type BodyOf, named, type Routes } from '../route.ts'
+import { type BodyOf, named, type RouteTable } from '../route.ts'
 
 export type SessionBody = BodyOf<typeof SessionBody>
 export const SessionBody = named('SessionBody', () =>
@@ -46,4 +46,4 @@ export const SESSION_ROUTES = {
     output: () => z.void(),
     statuses: [204],
   },
-} as const satisfies Routes
+} as const satisfies RouteTable

@@ -1,6 +1,6 @@
 import { readDuration } from '@windrose/text'
 import * as z from 'zod'
-import { type BodyOf, named, type Routes } from '../route.ts'
+import { type BodyOf, named, type RouteTable } from '../route.ts'
 import { author, textFor, time } from './fields.ts'
 
 const endpointIds = () => z.array(z.string()).describe('as service/site/address')
@@ -220,4 +220,4 @@ export const SOURCE_ROUTES = {
     errors: [404, 503],
     ...SITE_LIMITS,
   },
-} as const satisfies Routes
+} as const satisfies RouteTable

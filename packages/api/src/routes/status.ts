@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import { type BodyOf, named, type Routes } from '../route.ts'
+import { type BodyOf, named, type RouteTable } from '../route.ts'
 import { allowBrokenChain } from './changes/chain-fields.ts'
 import { teamName } from './changes/rollouts.ts'
 import { ProblemBody } from './errors.ts'
@@ -400,4 +400,4 @@ export const STATUS_ROUTES = {
     output: ReloadBody,
     errors: [422],
   },
-} as const satisfies Routes
+} as const satisfies RouteTable

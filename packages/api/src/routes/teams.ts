@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import type { BodyOf, Routes } from '../route.ts'
+import type { BodyOf, RouteTable } from '../route.ts'
 import { ConfigBody } from './changes/config.ts'
 import { APPLY_FIELDS, BegunBody, ROLLBACK_FIELDS, since, teamName } from './changes/rollouts.ts'
 import { PlanBody } from './what-if/plan.ts'
@@ -87,4 +87,4 @@ export const TEAM_ROUTES = {
     statuses: [201, 200],
     errors: [404, 409, 422, 503],
   },
-} as const satisfies Routes
+} as const satisfies RouteTable

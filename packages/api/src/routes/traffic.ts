@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import { type BodyOf, named, type Routes } from '../route.ts'
+import { type BodyOf, named, type RouteTable } from '../route.ts'
 import { count, time, wholeNumber } from './fields.ts'
 
 const rates = () =>
@@ -52,4 +52,4 @@ export const TRAFFIC_ROUTES = {
     }),
     output: TrafficBody,
   },
-} as const satisfies Routes
+} as const satisfies RouteTable

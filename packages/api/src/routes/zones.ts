@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import { type BodyOf, named, type Routes } from '../route.ts'
+import { type BodyOf, named, type RouteTable } from '../route.ts'
 import { count, time } from './fields.ts'
 
 export const RetransferBody = () =>
@@ -69,4 +69,4 @@ export const ZONE_ROUTES = {
     output: RetransferBody,
     errors: [404, 422, 503],
   },
-} as const satisfies Routes
+} as const satisfies RouteTable

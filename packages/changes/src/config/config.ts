@@ -3,11 +3,11 @@ import type { ConfigBody } from '@windrose/api'
 import { filesOfTeam, type RevisionFiles, upgradedFilesOf, upgradedTeamTexts } from '@windrose/config'
 import type { Call, Server } from '@windrose/core'
 import { ApiError, requireTeam } from '@windrose/core'
-import { headOf } from '../rollouts/ledger.ts'
-import { type Owner, ownRollouts } from '../rollouts/owners.ts'
+import { headRollout } from '../rollouts/ledger.ts'
+import { ownRollouts, type RolloutOwner } from '../rollouts/owners.ts'
 import { packOwn } from '../rollouts/requests/pack-own.ts'
-import { bodyOf, obtainOf } from '../rollouts/requests/roll-out.ts'
-import { hashOf } from '../rollouts/revision-cache.ts'
+import { obtainRevisionOf, rolloutBody } from '../rollouts/requests/roll-out.ts'
+import { revisionHash } from '../rollouts/revision-cache.ts'
 import type { RolloutDriver } from '../rollouts/rollout-driver.ts'
 
 /** Hands out each owner's files in force, so that people and programs can change them without undoing the changes of others. */
@@ -15,7 +15,7 @@ export function startConfig(server: Server, rollouts: RolloutDriver): void {
   const { host, routes, served, loader, catchUp, stateDir } = server
 
   /** The owner's files in force, or those of one of its rollouts. */
-  async function read(owner: Owner, id: string | undefined, call: Call): Promise<ConfigBody> {
+  async function read(owner: RolloutOwner, id: string | undefined, call: Call): Promise<ConfigBody> {
     const takesPart = rollouts.unavailable === undefined
     if (takesPart && !(rollouts.isInformed && catchUp.isServed)) {
       throw new ApiError(
@@ -25,7 +25,7 @@ export function startConfig(server: Server, rollouts: RolloutDriver): void {
     }
     const ledger = takesPart ? rollouts.ledger : []
     const { head, all } = ownRollouts(ledger, owner)
-    const named = all.find((one) => one.id === id && one.doneAt !== undefined && one.content !== null)
+    const named = all.find((rollout) => rollout.id === id && rollout.doneAt !== undefined && rollout.content !== null)
     if (id !== undefined && named === undefined) {
       throw new ApiError(
         404,
@@ -36,18 +36,18 @@ export function startConfig(server: Server, rollouts: RolloutDriver): void {
     const about = {
       server: server.id,
       head: rollout?.id ?? null,
-      rollout: rollout ? bodyOf(rollouts, rollout.id) : null,
+      rollout: rollout ? rolloutBody(rollouts, rollout.id) : null,
     }
     const partOf = (revision: RevisionFiles | undefined): Pick<ConfigBody, 'content' | 'files'> => {
       const files = owner === undefined ? revision?.files : filesOfTeam(revision?.teams, owner)?.files
       if (revision === undefined || files === undefined) return { content: null, files: {} }
       return {
-        content: hashOf({ files }),
+        content: revisionHash({ files }),
         files: owner === undefined ? upgradedFilesOf(revision) : upgradedTeamTexts(files),
       }
     }
-    if (named !== undefined) return { ...about, ...partOf(await obtainOf(rollouts, named)) }
-    const content = headOf(ledger)?.content ?? null
+    if (named !== undefined) return { ...about, ...partOf(await obtainRevisionOf(rollouts, named)) }
+    const content = headRollout(ledger)?.content ?? null
     if (content !== null) {
       const packed = await rollouts.obtain(content)
       if (packed === undefined)
@@ -67,7 +67,7 @@ export function startConfig(server: Server, rollouts: RolloutDriver): void {
         files: owner === undefined ? (await packOwn(host, served.current.compiled, call)).files : {},
       }
     }
-    const tried = ledger.find((one) => one.content === hashOf(applied))
+    const tried = ledger.find((rollout) => rollout.content === revisionHash(applied))
     // After the loss of the ledger, the saved revision stays in force.
     if (tried === undefined) return { ...about, ...partOf(applied) }
     const why = `the local configuration is in force, but this server serves the revision of rollout ${tried.id} for now`

@@ -35,7 +35,7 @@ afterAll(async () => {
   await redis.stop()
 })
 afterEach(async () => {
-  for (const one of opened.reverse()) await one.close()
+  for (const fixture of opened.reverse()) await fixture.close()
   opened = []
   await client.flushall()
 })

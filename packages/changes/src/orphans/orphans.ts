@@ -21,7 +21,9 @@ export function startOrphans(server: Server, referrers: () => Referrers, isOnTri
     const teams = orphans.length === 0 ? undefined : teamsOf(all)
     const found = [
       ...new Map(
-        orphans.map((one) => problemOf(one, teams?.get(`${one.kind} ${one.name}`))).map((one) => [one.subject, one]),
+        orphans
+          .map((orphan) => problemOf(orphan, teams?.get(`${orphan.kind} ${orphan.name}`)))
+          .map((problem) => [problem.subject, problem]),
       ).values(),
     ]
     const reported = new Set(fleet.problems.all.flatMap(({ kind, subject }) => (kind === 'orphaned' ? subject : [])))

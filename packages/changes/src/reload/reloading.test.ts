@@ -1,7 +1,7 @@
 import { rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { type Name, nameKey, readName } from '@windrose/dns'
-import { makeZoneKey, printZoneKey, type ZoneKey } from '@windrose/dnssec'
+import { makeZoneKey, toKeyFileTexts, type ZoneKey } from '@windrose/dnssec'
 import { CONFIG, inlineCompiler, openFixture, type ServerFixture, ZONE } from '@windrose/server/testing/server'
 import { compileRequest } from '@windrose/snapshot'
 import { cellVerdict, healthOf, Verdict } from '@windrose/steering'
@@ -294,7 +294,7 @@ describe('a signed zone', () => {
   const signsNow = () => signing()?.signers[0]?.zoneKeys[0]?.tag
 
   function writeKey(key: ZoneKey): void {
-    const { publicText, privateText } = printZoneKey(key)
+    const { publicText, privateText } = toKeyFileTexts(key)
     writeFileSync(join(server.directory, `${key.name}.private`), privateText, { mode: 0o600 })
     writeFileSync(join(server.directory, `${key.name}.key`), publicText)
   }

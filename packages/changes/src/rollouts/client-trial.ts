@@ -1,6 +1,13 @@
 import type { EndpointIndex } from '@windrose/fleet'
 import type { Service } from '@windrose/steering'
-import { type ClientGroup, findLosers, findTotalLoss, formatClients, keyOf, listClients } from './served-clients.ts'
+import {
+  clientGroupKey,
+  findLosers,
+  findTotalLoss,
+  formatClients,
+  listClients,
+  type ServedClientGroup,
+} from './served-clients.ts'
 
 /** The names that are steered now. `service` is an index. */
 export type SteeredNames = () => Iterable<{ readonly name: string; readonly service: number }>
@@ -25,7 +32,7 @@ export class ClientTrial {
   readonly #names: SteeredNames
   readonly #findLosers: typeof findLosers
   /** By name. The names of a service share one list. */
-  readonly #before = new Map<string, readonly ClientGroup[]>()
+  readonly #before = new Map<string, readonly ServedClientGroup[]>()
   #pairs: { readonly of: unknown; readonly all: readonly ServicePair[] } | undefined
   #results: readonly TrialResult[] = []
 
@@ -49,17 +56,18 @@ export class ClientTrial {
       if (pair.sound === service && !touched.has(pair.service)) continue
       const clients = listClients(service, index, (row) => results[row] === 'healthy')
       const losers = this.#findLosers(pair.before, clients)
-      pair.neverServed = losers.map(keyOf).filter((key) => pair.neverServed?.includes(key) !== false)
+      pair.neverServed = losers.map(clientGroupKey).filter((key) => pair.neverServed?.includes(key) !== false)
       pair.sound = losers.length === 0 ? service : undefined
       if (losers.length === 0) continue
       const atBest = listClients(service, index, (row) => results[row] === 'healthy' || results[row] === 'unprobed')
-      const hopeless = this.#findLosers(pair.before, atBest).map(keyOf)
+      const hopeless = this.#findLosers(pair.before, atBest).map(clientGroupKey)
       for (const group of losers) {
         const rows = rowsOf(group).filter((row) => results[row] === 'failing')
         // If they were served under the revision and nothing fails, a source has taken their endpoints away.
-        if (rows.length === 0 && !pair.neverServed.includes(keyOf(group))) continue
+        if (rows.length === 0 && !pair.neverServed.includes(clientGroupKey(group))) continue
         const text = `${pair.name} has no healthy endpoint left${formatClients(group, clients)}`
-        if (hopeless.includes(keyOf(group))) losses.set(text, { text, rows: rows.concat(losses.get(text)?.rows ?? []) })
+        if (hopeless.includes(clientGroupKey(group)))
+          losses.set(text, { text, rows: rows.concat(losses.get(text)?.rows ?? []) })
         else isWaiting = true
       }
     }
@@ -89,13 +97,13 @@ interface ServicePair {
   /** The first of these names. */
   readonly name: string
   readonly service: number
-  readonly before: readonly ClientGroup[]
+  readonly before: readonly ServedClientGroup[]
   /** The keys of the groups that have had no healthy address at any poll; undefined before the first. */
   neverServed?: readonly string[]
   /** The service as it was at the last poll, if no client had lost anything. It is read again only after a change. */
   sound?: Service | undefined
 }
 
-function rowsOf({ dependants, family }: ClientGroup): readonly number[] {
+function rowsOf({ dependants, family }: ServedClientGroup): readonly number[] {
   return dependants.pools.flatMap((pool) => pool[family].map(({ index }) => index))
 }

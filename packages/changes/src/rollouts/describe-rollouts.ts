@@ -4,17 +4,17 @@ import { type FoundProblem, THIS_SERVER } from '@windrose/fleet'
 import type { Log } from '@windrose/system'
 import {
   headIdOf,
-  headOf,
+  headRollout,
   lostRollouts,
-  phaseOf,
   type Rollout,
   type RolloutLedger,
-  runningOf,
+  rolloutPhase,
+  runningRollout,
   wantedBy,
 } from './ledger.ts'
 import { teamHeadsOf } from './owners.ts'
 import type { RolloutPeer } from './rollout-peers.ts'
-import { formatLoss } from './step-rollouts.ts'
+import { formatLostRollout } from './step-rollouts.ts'
 
 /** The body of `GET /api/v1/rollouts`. `all` are all servers, this one too. */
 export function describeRollouts(
@@ -34,14 +34,14 @@ export function describeRollouts(
       ...(state === 'behind' && reported?.problem !== undefined && { problem: reported.problem }),
     }
   })
-  const head = headOf(ledger)
+  const head = headRollout(ledger)
   return {
     now: formatTime(timeMs),
     ...(unavailable !== undefined && { unavailable }),
     head: head?.id ?? null,
     ...(head?.heads && { heads: { platform: headIdOf(head, undefined) ?? null, teams: teamHeadsOf(head) } }),
     lost: lostRollouts(ledger).map(({ id }) => id),
-    settled: runningOf(ledger) === undefined && servers.every(({ state }) => state !== 'behind'),
+    settled: runningRollout(ledger) === undefined && servers.every(({ state }) => state !== 'behind'),
     servers,
     rollouts: ledger.map((rollout) => describeRollout(ledger, rollout, all)),
   }
@@ -49,7 +49,7 @@ export function describeRollouts(
 
 /** Whether a server has not learnt yet that the newest rollout has failed, and may be about to switch to it. */
 function mayStillServe([newest]: RolloutLedger, reported: RolloutLedger): boolean {
-  const hasFailed = (one: Rollout | undefined): boolean => (one?.aborted ?? one?.dropped) !== undefined
+  const hasFailed = (rollout: Rollout | undefined): boolean => (rollout?.aborted ?? rollout?.dropped) !== undefined
   return hasFailed(newest) && newest!.doneAt === undefined && !hasFailed(reported.find(({ id }) => id === newest!.id))
 }
 
@@ -64,8 +64,8 @@ function describeRollout(ledger: RolloutLedger, rollout: Rollout, all: readonly 
   const ending = endingOf(ledger, rollout)
   const endedAt = ending?.at ?? rollout.doneAt
   const states = new Map<string, RolloutBody['servers'][number]['state']>()
-  const isRunning = rollout === runningOf(ledger)
-  for (const peer of isRunning || rollout === headOf(ledger) ? all : []) {
+  const isRunning = rollout === runningRollout(ledger)
+  for (const peer of isRunning || rollout === headRollout(ledger) ? all : []) {
     const present = isRunning ? 'checking' : 'agrees'
     states.set(peer.server, absenceOf(peer) ?? (peer.reported?.serving === content ? present : 'waiting'))
   }
@@ -80,7 +80,7 @@ function describeRollout(ledger: RolloutLedger, rollout: Rollout, all: readonly 
     ...(dismissedBy !== undefined && ending !== undefined && { dismissedBy }),
     startedAt: formatTime(at),
     ...(endedAt !== undefined && { endedAt: formatTime(endedAt) }),
-    phase: phaseOf(ledger, rollout),
+    phase: rolloutPhase(ledger, rollout),
     ...(ending !== undefined && { aborted: { by: ending.by, why: ending.why } }),
     servers: [...states].map(([server, state]) => ({ server, state })),
   }
@@ -88,12 +88,12 @@ function describeRollout(ledger: RolloutLedger, rollout: Rollout, all: readonly 
 
 /** Who has ended a rollout that is aborted or lost, and why. */
 function endingOf(ledger: RolloutLedger, rollout: Rollout): Rollout['aborted'] {
-  const phase = phaseOf(ledger, rollout)
+  const phase = rolloutPhase(ledger, rollout)
   if (phase === 'aborted') return rollout.aborted ?? rollout.dropped
   if (phase !== 'lost') return undefined
   if (rollout.dropped?.lostTo !== undefined) return rollout.dropped
-  const winner = (rollout.doneAt === undefined ? runningOf(ledger) : undefined) ?? headOf(ledger)!
-  return { by: winner.first, why: formatLoss(winner), at: Math.max(winner.at, rollout.at) }
+  const winner = (rollout.doneAt === undefined ? runningRollout(ledger) : undefined) ?? headRollout(ledger)!
+  return { by: winner.first, why: formatLostRollout(winner), at: Math.max(winner.at, rollout.at) }
 }
 
 /** The problem of each rollout that was applied and is not in force. */
@@ -114,10 +114,10 @@ export function findLost(ledger: RolloutLedger): readonly FoundProblem[] {
 
 /** Logs each rollout that is in another phase than before. */
 export function logPhases(before: RolloutLedger, after: RolloutLedger, log: Log): void {
-  const phases = new Map(before.map((rollout) => [rollout.id, phaseOf(before, rollout)]))
+  const phases = new Map(before.map((rollout) => [rollout.id, rolloutPhase(before, rollout)]))
   for (const rollout of after.toReversed()) {
     const { id, author, reason, first } = rollout
-    const phase = phaseOf(after, rollout)
+    const phase = rolloutPhase(after, rollout)
     if (phase === phases.get(id)) continue
     const ending = endingOf(after, rollout)
     const { event, text } = EVENTS[phase]

@@ -73,7 +73,7 @@ export function mergeLedgers(own: RolloutLedger, other: RolloutLedger): RolloutL
   const byId = new Map(own.map((rollout) => [rollout.id, rollout]))
   for (const rollout of other) byId.set(rollout.id, mergeFacts(byId.get(rollout.id) ?? rollout, rollout))
   const all = [...byId.values()].sort((a, b) => b.generation - a.generation || b.at - a.at || compare(b.id, a.id))
-  const heads = new Set(Object.values(headOf(all)?.heads ?? {}))
+  const heads = new Set(Object.values(headRollout(all)?.heads ?? {}))
   const kept = new Set([...recentRollouts(all), ...keptForOwners(all)])
   const merged = all.filter((rollout) => kept.has(rollout) || heads.has(rollout.id))
   return JSON.stringify(merged) === JSON.stringify(own) ? own : merged
@@ -145,22 +145,27 @@ function branchesOf(ledger: RolloutLedger): Branches {
   if (known !== undefined) return known
   const finished = ledger.filter(({ doneAt }) => doneAt !== undefined).sort(byRank)
   const done = finished.filter(({ aborted }) => aborted === undefined)
-  const last = finished.filter((one) => !one.aborted?.isAsked && !done.some((other) => supersedes(other, one)))
+  const last = finished.filter(
+    (candidate) => !candidate.aborted?.isAsked && !done.some((other) => supersedes(other, candidate)),
+  )
   const tips = last.filter(({ aborted }) => aborted === undefined)
   // Branches without `knew` were decided by rank, and the one that has won stays in force.
   const head = (tips.every(({ knew }) => knew !== undefined) ? tips.sort(bySupport) : tips)[0] ?? done[0]
   const isInForce = ({ id, team, ownContent }: Rollout): boolean => {
     const own = headIdOf(head, team)
-    return id === own || (ownContent !== undefined && ownContent === ledger.find((one) => one.id === own)?.ownContent)
+    return (
+      id === own ||
+      (ownContent !== undefined && ownContent === ledger.find((candidate) => candidate.id === own)?.ownContent)
+    )
   }
   const branches = {
-    done: head === undefined ? [] : [head, ...done.filter((one) => one !== head)],
+    done: head === undefined ? [] : [head, ...done.filter((candidate) => candidate !== head)],
     lost: finished.filter(
-      (one) =>
-        !one.aborted?.isAsked &&
-        one.dismissedBy === undefined &&
-        !isInForce(one) &&
-        !done.some((other) => other.team === one.team && supersedes(other, one)),
+      (candidate) =>
+        !candidate.aborted?.isAsked &&
+        candidate.dismissedBy === undefined &&
+        !isInForce(candidate) &&
+        !done.some((other) => other.team === candidate.team && supersedes(other, candidate)),
     ),
   }
   BRANCHES.set(ledger, branches)
@@ -179,10 +184,10 @@ export function lostRollouts(ledger: RolloutLedger): readonly Rollout[] {
 
 /** Whether the head builds on a rollout that is done. Before the oldest parent that the ledger has, all count. */
 function leadsToHead(ledger: RolloutLedger, rollout: Rollout): boolean {
-  let step = headOf(ledger)!
+  let step = headRollout(ledger)!
   while (step.generation > rollout.generation && step.parent !== null) {
     const { parent: id, generation } = step
-    const parent = ledger.find((one) => one.id === id && one.generation < generation)
+    const parent = ledger.find((candidate) => candidate.id === id && candidate.generation < generation)
     if (parent === undefined) return true
     step = parent
   }
@@ -190,7 +195,7 @@ function leadsToHead(ledger: RolloutLedger, rollout: Rollout): boolean {
 }
 
 /** The rollout that is in force: the last good one. */
-export function headOf(ledger: RolloutLedger): Rollout | undefined {
+export function headRollout(ledger: RolloutLedger): Rollout | undefined {
   return doneRollouts(ledger)[0]
 }
 
@@ -200,26 +205,26 @@ export function openRollouts(ledger: RolloutLedger): readonly Rollout[] {
 }
 
 /** The rollout that is on its way, if there is one. */
-export function runningOf(ledger: RolloutLedger): Rollout | undefined {
-  const head = headOf(ledger)
-  return openRollouts(ledger).find((one) => head === undefined || supersedes(one, head))
+export function runningRollout(ledger: RolloutLedger): Rollout | undefined {
+  const head = headRollout(ledger)
+  return openRollouts(ledger).find((rollout) => head === undefined || supersedes(rollout, head))
 }
 
 /** The rollout whose revision a server should serve; undefined for its own files. */
 export function wantedBy(ledger: RolloutLedger, server: string): Rollout | undefined {
-  const running = runningOf(ledger)
+  const running = runningRollout(ledger)
   const isDue = running !== undefined && (running.first === server || running.agreed.includes(running.first))
-  return isDue ? running : headOf(ledger)
+  return isDue ? running : headRollout(ledger)
 }
 
 /** Where a rollout of this ledger stands. */
-export function phaseOf(ledger: RolloutLedger, rollout: Rollout): RolloutPhase {
+export function rolloutPhase(ledger: RolloutLedger, rollout: Rollout): RolloutPhase {
   const { aborted, doneAt, dropped, agreed, first } = rollout
   if (aborted !== undefined) return 'aborted'
   if (doneAt !== undefined)
     return leadsToHead(ledger, rollout) && !lostRollouts(ledger).includes(rollout) ? 'done' : 'lost'
   if (dropped !== undefined) return dropped.lostTo === undefined ? 'aborted' : 'lost'
-  if (rollout !== runningOf(ledger)) return 'lost'
+  if (rollout !== runningRollout(ledger)) return 'lost'
   return agreed.includes(first) ? 'rest' : 'first'
 }
 

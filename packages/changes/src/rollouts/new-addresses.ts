@@ -5,7 +5,7 @@ import { isUpState, seenUpAnywhere, TargetState } from '@windrose/health'
  * Follows the addresses that rollouts have added, beyond their trials. A server's agreement does not prove that the vantages reach
  * them: the first server agrees before the others probe, and an address beside a working one aborts nothing.
  */
-export class NewAddresses {
+export class AddedAddresses {
   readonly #fleet: Fleet
   /** The id of the rollout, by the id of the endpoint. */
   #addedBy: ReadonlyMap<string, string> = new Map()

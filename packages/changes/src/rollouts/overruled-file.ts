@@ -2,7 +2,7 @@ import { editHashOf } from '@windrose/config'
 import type { Server } from '@windrose/core'
 import { THIS_SERVER } from '@windrose/fleet'
 import * as z from 'zod'
-import { headIdOf, headOf, type RolloutLedger, runningOf } from './ledger.ts'
+import { headIdOf, headRollout, type RolloutLedger, runningRollout } from './ledger.ts'
 
 /**
  * Reports a configuration file that was changed while a revision overrules it. A reload refuses such a file, but Helm and other
@@ -14,7 +14,7 @@ export function watchOverruledFile(server: Server, rollouts: { readonly ledger: 
   const { start, configuration } = served.configured
   if (!configuration.takesRevisions) return
   const file = server.stateFile('overruled.json')
-  const lastRollout = (): string | undefined => headIdOf(headOf(rollouts.ledger), undefined)
+  const lastRollout = (): string | undefined => headIdOf(headRollout(rollouts.ledger), undefined)
   const hashAtStart = start?.ownRevision ?? editHashOf(configuration)
   const saved = start && SAVED.safeParse(file.load(log)).data?.hash
   let known = saved ?? hashAtStart
@@ -26,7 +26,7 @@ export function watchOverruledFile(server: Server, rollouts: { readonly ledger: 
     // A state directory that cannot be written is a problem of its own.
     if (lifecycle.ownsState.current) await file.save(() => ({ hash: known })).catch(() => undefined)
   }
-  const look = async (isRolledOut: boolean): Promise<void> => {
+  const compareFile = async (isRolledOut: boolean): Promise<void> => {
     isLooking = true
     const own = await loader.reloader.readOwnFile().finally(() => {
       isLooking = false
@@ -38,14 +38,14 @@ export function watchOverruledFile(server: Server, rollouts: { readonly ledger: 
   }
 
   lifecycle.onRunning(() => {
-    void (known === hashAtStart ? save() : look(false))
+    void (known === hashAtStart ? save() : compareFile(false))
     host.clock.every(POLL_MS, async () => {
-      if (isLooking || rollout === lastRollout() || runningOf(rollouts.ledger) !== undefined) return
+      if (isLooking || rollout === lastRollout() || runningRollout(rollouts.ledger) !== undefined) return
       rollout = lastRollout()
-      await look(true)
+      await compareFile(true)
     })
   })
-  loader.reloader.follow(({ trigger }) => isOverruled && trigger !== 'apply' && void look(false))
+  loader.reloader.follow(({ trigger }) => isOverruled && trigger !== 'apply' && void compareFile(false))
   notes.add('file_overruled', () => {
     if (!isOverruled || loader.reloader.applied === undefined) return []
     const message = `${configuration.file} of ${server.id} has changed, but the applied revision overrules it: apply the file, or set "revisions: off"`

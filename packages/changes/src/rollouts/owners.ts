@@ -1,7 +1,15 @@
-import { doneRollouts, headIdOf, headOf, lostRollouts, type Rollout, type RolloutLedger, runningOf } from './ledger.ts'
+import {
+  doneRollouts,
+  headIdOf,
+  headRollout,
+  lostRollouts,
+  type Rollout,
+  type RolloutLedger,
+  runningRollout,
+} from './ledger.ts'
 
 /** A team, or undefined for the platform. */
-export type Owner = string | undefined
+export type RolloutOwner = string | undefined
 
 /** A ledger as one owner sees it. Without teams, that is all of it. */
 export interface OwnRollouts {
@@ -14,12 +22,12 @@ export interface OwnRollouts {
 }
 
 /** The rollouts of one owner. */
-export function ownRollouts(ledger: RolloutLedger, owner: Owner): OwnRollouts {
+export function ownRollouts(ledger: RolloutLedger, owner: RolloutOwner): OwnRollouts {
   const isOwn = ({ team }: Rollout): boolean => team === owner
-  const id = headIdOf(headOf(ledger), owner)
-  const running = runningOf(ledger)
+  const id = headIdOf(headRollout(ledger), owner)
+  const running = runningRollout(ledger)
   return {
-    head: ledger.find((one) => one.id === id),
+    head: ledger.find((rollout) => rollout.id === id),
     running: running !== undefined && isOwn(running) ? running : undefined,
     done: doneRollouts(ledger).filter(isOwn),
     lost: lostRollouts(ledger).filter(isOwn),
@@ -46,10 +54,10 @@ export function teamHeadsOf(head: Rollout | undefined): Readonly<Record<string, 
 /** What a new rollout records of all owners, if `teams` have files in its revision. Nothing in a fleet that has no teams. */
 export function ownerFacts(
   ledger: RolloutLedger,
-  owner: Owner,
+  owner: RolloutOwner,
   teams: readonly string[],
 ): Pick<Rollout, 'team' | 'previous' | 'heads'> {
-  const head = headOf(ledger)
+  const head = headRollout(ledger)
   if (teams.length === 0 && Object.keys(teamHeadsOf(head)).length === 0) return {}
   const others = [undefined, ...teams].flatMap((other) => {
     const id = other === owner ? undefined : headIdOf(head, other)

@@ -32,7 +32,7 @@ export class PoolTrial {
       if (pool.some(({ index }) => results[index] === 'healthy' || passive.has(index))) continue
       const tried = pool.filter(({ index }) => onTrial.has(index))
       // A new pool that nobody reaches has only spares.
-      const isReached = tried.some((one) => views.some((states) => isUpState(stateOn(one, states))))
+      const isReached = tried.some((endpoint) => views.some((states) => isUpState(stateOn(endpoint, states))))
       if (!isReached && !this.#usable.has(name)) continue
       const rows = tried.flatMap(({ index }) => (results[index] === 'failing' ? index : []))
       if (tried.some(({ index }) => results[index] === 'unprobed')) isWaiting = true

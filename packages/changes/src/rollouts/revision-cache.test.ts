@@ -1,6 +1,6 @@
 import { basename } from 'node:path'
 import { realCompression } from '@windrose/server/host/real-host'
-import { compressRevision, hashOf, RevisionCache, unpackRevision } from './revision-cache.ts'
+import { compressRevision, RevisionCache, revisionHash, unpackRevision } from './revision-cache.ts'
 
 const pack = (text) => compressRevision(realCompression, { files: { 'windrose.yaml': text } })
 
@@ -17,7 +17,7 @@ function open(files = new Map()) {
 }
 
 test('the hash of a revision does not depend on the order of its files', () => {
-  expect(hashOf({ files: { b: '', c: '', a: '' } })).toBe(hashOf({ files: { c: '', a: '', b: '' } }))
+  expect(revisionHash({ files: { b: '', c: '', a: '' } })).toBe(revisionHash({ files: { c: '', a: '', b: '' } }))
 })
 
 test('a revision of a megabyte is unpacked', async () => {

@@ -24,7 +24,7 @@ function formatRevision({ files, filesFormat, teams }: RevisionFiles): string {
 const hashes = new WeakMap<RevisionFiles, string>()
 
 /** The hash of a revision. It is the same for the same files, in any order. */
-export function hashOf(revision: RevisionFiles): string {
+export function revisionHash(revision: RevisionFiles): string {
   return hashes.getOrInsertComputed(revision, () =>
     hash('sha256', formatRevision({ ...revision, filesFormat: undefined }), 'hex'),
   )
@@ -32,7 +32,7 @@ export function hashOf(revision: RevisionFiles): string {
 
 /** Compresses a revision, outside the main thread. */
 export async function compressRevision({ gzip }: Compression, revision: RevisionFiles): Promise<PackedRevision> {
-  return { hash: hashOf(revision), revision, gzipped: await gzip(formatRevision(revision)) }
+  return { hash: revisionHash(revision), revision, gzipped: await gzip(formatRevision(revision)) }
 }
 
 /** Decompresses a revision. Undefined unless the octets are a valid revision with this hash. */
@@ -44,7 +44,7 @@ export async function unpackRevision(
   try {
     const json = await gunzip(gzipped, UNPACKED_OCTETS_MAX)
     const revision = readRevisionFiles(JSON.parse(json.toString()))
-    return 'problem' in revision || hashOf(revision) !== hash ? undefined : { hash, revision, gzipped }
+    return 'problem' in revision || revisionHash(revision) !== hash ? undefined : { hash, revision, gzipped }
   } catch {
     return undefined
   }

@@ -3,10 +3,10 @@ import type { Server } from '@windrose/core'
 import { type ReloadOutcome, steeredNames } from '@windrose/snapshot'
 import { printableText } from '@windrose/text'
 import { causeOfSwitch } from './cause-of-switch.ts'
-import { headOf, type Rollout, type RolloutLedger, runningOf, wantedBy } from './ledger.ts'
-import { NewAddresses } from './new-addresses.ts'
+import { headRollout, type Rollout, type RolloutLedger, runningRollout, wantedBy } from './ledger.ts'
+import { AddedAddresses } from './new-addresses.ts'
 import { OwnSettings } from './own-settings.ts'
-import { hashOf, type PackedRevision } from './revision-cache.ts'
+import { type PackedRevision, revisionHash } from './revision-cache.ts'
 import { RevisionTrial } from './revision-trial.ts'
 import type { RevisionFinding } from './step-rollouts.ts'
 
@@ -16,7 +16,7 @@ type Obtain = (hash: string) => Promise<PackedRevision | undefined>
 /** Makes this server serve what the ledger wants, and puts the running rollout on trial. */
 export class RevisionFollower {
   readonly own: OwnSettings
-  readonly newAddresses: NewAddresses
+  readonly newAddresses: AddedAddresses
   readonly #server: Server
   readonly #obtain: Obtain
   /** What this server serves while the ledger has no head. After the loss of the ledger, that is the revision on the disk. */
@@ -35,7 +35,7 @@ export class RevisionFollower {
     this.#server = server
     this.#obtain = obtain
     this.own = new OwnSettings(server)
-    this.newAddresses = new NewAddresses(server.fleet)
+    this.newAddresses = new AddedAddresses(server.fleet)
     this.#atStart = this.serving
     // The operator may have repaired what made this server refuse, also by an edit that fails the reload because it is hidden.
     server.loader.reloader.follow(
@@ -46,7 +46,7 @@ export class RevisionFollower {
   /** The hash of the revision that is served; null for the own files. */
   get serving(): string | null {
     const { applied } = this.#server.loader.reloader
-    return applied === undefined || applied.isOwn ? null : hashOf(applied)
+    return applied === undefined || applied.isOwn ? null : revisionHash(applied)
   }
 
   /** Whether a revision is being compiled, so that `serving` is about to change. */
@@ -62,28 +62,28 @@ export class RevisionFollower {
   /** The hash of the last good revision. */
   goodIn(ledger: RolloutLedger): string | null {
     if (ledger.every(({ doneAt }) => doneAt === undefined)) return this.#atStart
-    return headOf(ledger)?.content ?? null
+    return headRollout(ledger)?.content ?? null
   }
 
   /** Keeps the own files as the way back, if they are served and not on trial. */
   async keepOwn(ledger: RolloutLedger): Promise<void> {
     if (ledger.some(({ id, doneAt }) => id === this.#rereadFor && doneAt === undefined)) return
-    await this.own.keep(headOf(ledger)?.generation ?? 0)
+    await this.own.keep(headRollout(ledger)?.generation ?? 0)
   }
 
   /** Ends any trial, and serves the last good revision. */
   async serveGood(ledger: RolloutLedger): Promise<void> {
     const { fleet } = this.#server
     this.#trial = undefined
-    this.#problem = await this.#serve(ledger, headOf(ledger), this.goodIn(ledger))
+    this.#problem = await this.#serve(ledger, headRollout(ledger), this.goodIn(ledger))
     fleet.verdicts.release(fleet.endpointIndex)
-    if (runningOf(ledger) === undefined) await this.own.tidy()
+    if (runningRollout(ledger) === undefined) await this.own.tidy()
   }
 
   /** Takes the next step towards what the ledger wants. Call it once at a time. */
   async follow(ledger: RolloutLedger): Promise<void> {
     const { fleet, id } = this.#server
-    const running = runningOf(ledger)
+    const running = runningRollout(ledger)
     const isDue = running !== undefined && wantedBy(ledger, id) === running
     if (!isDue || this.#trial?.id !== running.id) {
       // A trial compares with the last good revision, never with an aborted one that is still served.

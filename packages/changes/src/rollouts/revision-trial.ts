@@ -7,7 +7,7 @@ import type { Rollout } from './ledger.ts'
 import { PoolTrial } from './pool-trial.ts'
 import type { RevisionFinding } from './step-rollouts.ts'
 import { suspectOutage } from './suspect-outage.ts'
-import { awaitsAgents, findReason, ownDetails, statesOf, withOwnResults } from './trial-states.ts'
+import { awaitsAgents, findReason, ownDetails, trialStates, withOwnResults } from './trial-states.ts'
 
 /**
  * Compares health under a new revision with health before it. Make it just before the revision is served.
@@ -46,7 +46,7 @@ export class RevisionTrial {
     this.#isRollback = kind === 'rollback'
     const { endpoints, targets } = fleet.endpointIndex
     this.#targetsBefore = targets
-    const states = statesOf(fleet, false)
+    const states = trialStates(fleet, false)
     const details = ownDetails(fleet)
     for (const endpoint of endpoints) {
       // What this server cannot reach would fail here with any check. Other servers test it.
@@ -98,7 +98,7 @@ export class RevisionTrial {
     readonly isWaiting: boolean
   } {
     const fleet = this.#fleet
-    const states = statesOf(fleet, isAhead)
+    const states = trialStates(fleet, isAhead)
     const ownStates = withOwnResults(fleet, states)
     const faults: Fault[] = []
     const fallen: IndexedEndpoint[] = []
@@ -129,9 +129,9 @@ export class RevisionTrial {
       else faults.push({ text: `${endpoint.id} was healthy, and fails its changed check`, endpoints: [endpoint] })
     }
     const polled = [this.#clients?.poll(fleet.endpointIndex, results), this.#pools?.poll(results, onTrial, passive)]
-    for (const { text, rows } of polled.flatMap((one) => one?.losses ?? []))
+    for (const { text, rows } of polled.flatMap((trial) => trial?.losses ?? []))
       faults.push({ text, endpoints: rows.map((row) => endpoints[row]!) })
-    return { faults, fallen, passing, isWaiting: isWaiting || polled.some((one) => one?.isWaiting) }
+    return { faults, fallen, passing, isWaiting: isWaiting || polled.some((trial) => trial?.isWaiting) }
   }
 
   /** Whether it would fail under the revision before, too: its source reports that, or its checks are the same or more patient. */

@@ -36,7 +36,7 @@ const peer = (reported, more = {}) => ({
   ...more,
 })
 const own = () => server.rollouts.list().servers[0]
-const problems = (kind) => server.fleet.problems.all.filter((one) => one.kind === kind)
+const problems = (kind) => server.fleet.problems.all.filter((problem) => problem.kind === kind)
 
 /** Another server tells of a rollout that it has passed. */
 function hear(content, facts = {}) {

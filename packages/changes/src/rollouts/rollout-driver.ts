@@ -6,21 +6,21 @@ import { ApiError } from '@windrose/core'
 import type { FoundProblem } from '@windrose/fleet'
 import { SILENCE_MS } from '@windrose/system'
 import { describeRollouts, findLost, logPhases } from './describe-rollouts.ts'
-import { headOf, mergeLedgers, type Rollout, type RolloutLedger, runningOf } from './ledger.ts'
+import { headRollout, mergeLedgers, type Rollout, type RolloutLedger, runningRollout } from './ledger.ts'
 import { ownRollouts, previousOf, teamHeadsOf } from './owners.ts'
 import { compressRevision, type PackedRevision, RevisionCache } from './revision-cache.ts'
 import { RevisionFollower } from './revision-follower.ts'
 import { type RolloutPeer, RolloutPeers, type RolloutsPart } from './rollout-peers.ts'
 import { RolloutSaver } from './rollout-saver.ts'
 import { nextRollout, stepRollouts } from './step-rollouts.ts'
-import { Turns, type Waiter } from './turns.ts'
+import { RolloutTurns, type Waiter } from './turns.ts'
 
 /**
  * This server's share in rollouts (docs/decisions/servers-drive-a-rollout.md). It merges the ledgers of the others, adds its own
  * facts, publishes the result and has it saved. The rules are in `step-rollouts.ts`.
  */
 export class RolloutDriver {
-  readonly turns: Turns = new Turns()
+  readonly turns: RolloutTurns = new RolloutTurns()
   readonly #server: Server
   /**
    * Whether the stores take entries without a signature. Whoever can write to a store could then change every answer. Stores and keys
@@ -163,7 +163,7 @@ export class RolloutDriver {
       const good = this.#follower.goodIn(this.#ledger)
       const packed = good === null ? undefined : await this.obtain(good)
       // Only the files of teams must be carried over. Without them, a new apply is the way out of a revision that is lost.
-      if (packed !== undefined || headOf(this.#ledger)?.heads === undefined) return packed?.revision
+      if (packed !== undefined || headRollout(this.#ledger)?.heads === undefined) return packed?.revision
     }
     throw new ApiError(503, 'this server does not have the revision in force yet: ask another server')
   }
@@ -192,12 +192,12 @@ export class RolloutDriver {
     if (packed !== undefined) this.#cache.add(packed)
     const rollout = nextRollout(this.#ledger, { ...asked, id, first, at: host.clock.wallMs() })
     // The last rollout of a team whose files go must not count as lost.
-    const were = teamHeadsOf(headOf(this.#ledger))
+    const were = teamHeadsOf(headRollout(this.#ledger))
     const are = teamHeadsOf(rollout)
     const gone = new Set(Object.entries(were).flatMap(([team, last]) => (Object.hasOwn(are, team) ? [] : last)))
     this.#merge([
       rollout,
-      ...this.#ledger.flatMap((one) => (gone.has(one.id) ? { ...one, dismissedBy: asked.author } : [])),
+      ...this.#ledger.flatMap((known) => (gone.has(known.id) ? { ...known, dismissedBy: asked.author } : [])),
     ])
     // The own file may be the one that is applied, and a restart would read it.
     await this.#follower.keepOwn(this.#ledger)
@@ -265,7 +265,7 @@ export class RolloutDriver {
 
   #addFacts(peers: readonly RolloutPeer[]): void {
     const { fleet, id: self } = this.#server
-    const running = runningOf(this.#ledger)
+    const running = runningRollout(this.#ledger)
     const now = fleet.clock.now()
     if (running !== undefined && running.id !== this.#running.id) this.#running = { id: running.id, since: now }
     const members = [self, ...peers.filter(({ isLost }) => !isLost).map(({ server }) => server)]
@@ -291,7 +291,7 @@ export class RolloutDriver {
   #inUse(): readonly string[] {
     const ledger = this.#ledger
     const { head } = ownRollouts(ledger, undefined)
-    const other = runningOf(ledger) ?? (head && ledger.find(({ id }) => id === previousOf(head)))
+    const other = runningRollout(ledger) ?? (head && ledger.find(({ id }) => id === previousOf(head)))
     return [other?.content, this.#follower.goodIn(ledger)].filter((hash) => hash != null)
   }
 

@@ -258,8 +258,8 @@ test('a new server has heard its fleet when it has read the others, and serves a
   const peers = jest.spyOn(RolloutPeers.prototype, 'all', 'get').mockReturnValue([])
   jest.spyOn(fleet.replication.replicator, 'hasReadAllStores', 'get').mockReturnValue(false)
   expect(rollouts.lack).toMatch('has not read all stores')
-  for (const one of [peer, { ...peer, reported }]) {
-    peers.mockReturnValue([one])
+  for (const variant of [peer, { ...peer, reported }]) {
+    peers.mockReturnValue([variant])
     expect(rollouts.lack).toMatch('has not read the rollouts of a/b')
   }
   await rollouts.catchUp()
@@ -296,7 +296,7 @@ test('the server refuses a secret, warns of a possible one, and stores the revis
   const files = { ...withPath('/?code=1'), unused: 'COMMENT' }
   const planned = await plan(files)
   const reply = await apply(files)
-  for (const one of [planned, reply]) expect(one.json().warnings[0].message).toContain('may hold a secret')
+  for (const response of [planned, reply]) expect(response.json().warnings[0].message).toContain('may hold a secret')
   await ended(reply)
   await clock.until(() => saved() !== undefined)
   expect(JSON.stringify(saved())).not.toContain('COMMENT')

@@ -3,7 +3,7 @@ import type { Metric, Server } from '@windrose/core'
 import { noteBody } from '@windrose/core'
 import { findUnreachedAddresses } from '@windrose/fleet'
 import type { Planner } from '../what-if/plan-route.ts'
-import { headOf, runningOf } from './ledger.ts'
+import { headRollout, runningRollout } from './ledger.ts'
 import { watchOverruledFile } from './overruled-file.ts'
 import { addPlatformRoutes } from './requests/platform-routes.ts'
 import { RolloutDriver } from './rollout-driver.ts'
@@ -33,7 +33,7 @@ export function startRollouts(server: Server, makePlan: Planner): RolloutDriver 
       return { ...noteBody({ ...note, kind: 'unreached_addresses' }), team: team?.name }
     })
     const unreached = rollouts.findUnreached()
-    const listed = body.rollouts.map((one) => ({ ...one, unreached: unreached.get(one.id) }))
+    const listed = body.rollouts.map((rollout) => ({ ...rollout, unreached: unreached.get(rollout.id) }))
     return { ...body, rollouts: listed, notes: owned, awaitsVantages }
   })
 
@@ -46,12 +46,12 @@ const ROLLOUT_METRICS: readonly Metric<RolloutDriver>[] = [
     name: 'windrose_rollout_generation',
     type: 'gauge',
     help: 'Number of the last completed rollout. It rises with each rollout, and is 0 before the first.',
-    collect: (rollouts) => [{ labels: {}, value: headOf(rollouts.ledger)?.generation ?? 0 }],
+    collect: (rollouts) => [{ labels: {}, value: headRollout(rollouts.ledger)?.generation ?? 0 }],
   },
   {
     name: 'windrose_rollout_running',
     type: 'gauge',
     help: '1 while a revision is being rolled out.',
-    collect: (rollouts) => [{ labels: {}, value: Number(runningOf(rollouts.ledger) !== undefined) }],
+    collect: (rollouts) => [{ labels: {}, value: Number(runningRollout(rollouts.ledger) !== undefined) }],
   },
 ]

@@ -88,7 +88,9 @@ test('a steer_file that has become empty refuses a reload and a new revision, bu
 
 test('applies are never merged, and a refused one changes nothing', async () => {
   const broken = { files: { 'windrose.yaml': 'listen: 127.0.0.1:1' } }
-  const outcomes = await Promise.all([revision, undefined, broken].map((one) => server.reloader.apply(one, 'ann')))
+  const outcomes = await Promise.all(
+    [revision, undefined, broken].map((candidate) => server.reloader.apply(candidate, 'ann')),
+  )
   expect(outcomes.map(({ changed }) => changed)).toEqual([true, true, undefined])
   expect([isApplied(served()), server.loadStatus.lastFailure]).toEqual([false, undefined])
 })

@@ -1,13 +1,13 @@
 import { SILENCE_MS } from '@windrose/system'
 import fc from 'fast-check'
 import {
-  headOf,
+  headRollout,
   LEDGER_LIMITS,
   lostRollouts,
   mergeLedgers,
-  phaseOf,
   readLedger,
-  runningOf,
+  rolloutPhase,
+  runningRollout,
   wantedBy,
 } from './ledger.ts'
 import { readRolloutsPart } from './rollout-peers.ts'
@@ -18,7 +18,7 @@ const ABOUT = { kind: 'apply', content: null, author: 'alice', reason: '', plan:
 const begin = (ledger, id, first, at = 0) => mergeLedgers(ledger, [nextRollout(ledger, { ...ABOUT, id, first, at })])
 const step = (ledger, self, more = {}) =>
   stepRollouts(ledger, { self, members: ['a', 'b'], finding: 'agrees', knownMs: 0, timeMs: 1, ...more })
-const phases = (ledger) => Object.fromEntries(ledger.map((one) => [one.id, phaseOf(ledger, one)]))
+const phases = (ledger) => Object.fromEntries(ledger.map((rollout) => [rollout.id, rolloutPhase(ledger, rollout)]))
 const PENDING = { finding: 'pending' }
 
 test('the first server serves it alone, then all do, and it is done when all living ones agree', () => {
@@ -57,12 +57,12 @@ const alone = (ledger, id, self, at) => step(begin(ledger, id, self, at), self, 
 const lost = (ledger) => lostRollouts(ledger).map(({ id }) => id)
 
 test('after a split the branch of more servers wins, then the later one, and the other is lost until the next rollout', () => {
-  const one = alone(alone([], 'x', 'c', 1), 'y', 'c', 2)
-  const both = mergeLedgers(one, step(step(begin([], 'z', 'a'), 'a'), 'b'))
+  const first = alone(alone([], 'x', 'c', 1), 'y', 'c', 2)
+  const both = mergeLedgers(first, step(step(begin([], 'z', 'a'), 'a'), 'b'))
   expect([phases(both), lost(both)]).toEqual([{ x: 'lost', y: 'lost', z: 'done' }, ['y']])
-  expect(headOf(mergeLedgers(one, alone([], 'z', 'a', 3))).id).toBe('z')
+  expect(headRollout(mergeLedgers(first, alone([], 'z', 'a', 3))).id).toBe('z')
   const next = alone(both, 'next', 'c', 0)
-  expect([headOf(next), lost(next)]).toMatchObject([{ id: 'next', parent: 'z', generation: 3 }, []])
+  expect([headRollout(next), lost(next)]).toMatchObject([{ id: 'next', parent: 'z', generation: 3 }, []])
 })
 
 test.each([12, 45, 100])('a server that has missed %i rollouts does not bring its head back', (count) => {
@@ -70,7 +70,7 @@ test.each([12, 45, 100])('a server that has missed %i rollouts does not bring it
   let ledger = old
   for (let i = 1; i <= count; i++) ledger = alone(ledger, `r${i}`, 'a', i)
   const both = mergeLedgers(old, readLedger(ledger))
-  expect([headOf(both).id, lost(both)]).toEqual([`r${count}`, []])
+  expect([headRollout(both).id, lost(both)]).toEqual([`r${count}`, []])
 })
 
 test('a rollout that is aborted after it was done is lost', () => {
@@ -80,15 +80,19 @@ test('a rollout that is aborted after it was done is lost', () => {
 
 test('branches of release 3ca5e60c keep the head that it gave them', () => {
   const both = mergeLedgers(alone([], 'x', 'c', 1), step(step(begin([], 'z', 'a', 2), 'a'), 'b'))
-  const earlier = readLedger(both.map(({ knew: _, ...one }) => one))
-  expect([headOf(earlier).id, lost(earlier)]).toEqual(['x', ['z']])
+  const earlier = readLedger(both.map(({ knew: _, ...rollout }) => rollout))
+  expect([headRollout(earlier).id, lost(earlier)]).toEqual(['x', ['z']])
 })
 
 test('a ledger is bounded, and keeps the head and a new rollout of a server with a slow clock', () => {
   let ledger = step(begin([], 'good', 'a'), 'a', { members: ['a'] })
   for (let i = 0; i < 50; i++) ledger = step(begin(ledger, `bad${i}`, 'a', 1000 + i), 'a', { finding: { fault: 'no' } })
   ledger = begin(ledger, 'slow', 'a', 0)
-  expect([ledger.length, headOf(ledger).id, runningOf(ledger).id]).toEqual([LEDGER_LIMITS.newest + 1, 'good', 'slow'])
+  expect([ledger.length, headRollout(ledger).id, runningRollout(ledger).id]).toEqual([
+    LEDGER_LIMITS.newest + 1,
+    'good',
+    'slow',
+  ])
 })
 
 test('readers drop what is malformed, and never throw', async () => {
@@ -130,13 +134,13 @@ test('after any crashes, partitions, refusals and concurrent applies, all end on
     const ledgers = Object.fromEntries(SERVERS.map((name) => [name, []]))
     const disks = { ...ledgers }
     const stepAt = (self, members, finding, knownMs, timeMs) => {
-      const running = runningOf(ledgers[self])
+      const running = runningRollout(ledgers[self])
       const isServed = running !== undefined && wantedBy(ledgers[self], self) === running
       const view = { self, members: [self, ...members], finding: isServed ? finding : 'pending', knownMs, timeMs }
       ledgers[self] = stepRollouts(ledgers[self], view)
     }
     for (const [i, { kind, self, other, members, at }] of events.entries()) {
-      if (kind === 'apply' && runningOf(ledgers[self]) === undefined)
+      if (kind === 'apply' && runningRollout(ledgers[self]) === undefined)
         ledgers[self] = begin(ledgers[self], `r${i}`, self, at)
       if (kind === 'receive')
         ledgers[self] = mergeLedgers(ledgers[self], readLedger(JSON.parse(JSON.stringify(ledgers[other]))))
@@ -149,7 +153,9 @@ test('after any crashes, partitions, refusals and concurrent applies, all end on
       expect(wanted?.aborted).toBeUndefined()
       if (wanted !== undefined && wanted.first !== self) expect(wanted.agreed).toContain(wanted.first)
     }
-    const aborted = Object.values(ledgers).flatMap((ledger) => ledger.filter((one) => one.aborted).map(({ id }) => id))
+    const aborted = Object.values(ledgers).flatMap((ledger) =>
+      ledger.filter((rollout) => rollout.aborted).map(({ id }) => id),
+    )
     for (let round = 0; round < 4; round++) {
       for (const self of SERVERS) {
         for (const other of SERVERS) ledgers[self] = mergeLedgers(ledgers[self], ledgers[other])
@@ -158,9 +164,9 @@ test('after any crashes, partitions, refusals and concurrent applies, all end on
     }
     for (const self of SERVERS) {
       expect(ledgers[self]).toEqual(ledgers.a)
-      expect(wantedBy(ledgers[self], self)).toEqual(headOf(ledgers.a))
+      expect(wantedBy(ledgers[self], self)).toEqual(headRollout(ledgers.a))
     }
-    expect(aborted).not.toContain(headOf(ledgers.a)?.id)
+    expect(aborted).not.toContain(headRollout(ledgers.a)?.id)
     for (const phase of Object.values(phases(ledgers.a))) seen.add(phase)
   }
   await fc.assert(fc.property(fc.array(event, { minLength: 30, maxLength: 120, size: 'max' }), play), { numRuns: 200 })
@@ -176,12 +182,12 @@ test.each([
   ['of one server, the first reason by name', 'dropped', ending(1), ending(1, 'a', 'z')],
   ['the first name of those who dismissed it', 'dismissedBy', 'ann', 'bob'],
 ])('of two copies of a rollout, all servers keep %s', (_, key, kept, other) => {
-  const [one, two, none] = [kept, other, undefined].map((value) => [{ ...begin([], 'x', 'a')[0], [key]: value }])
+  const [first, second, none] = [kept, other, undefined].map((value) => [{ ...begin([], 'x', 'a')[0], [key]: value }])
   const pairs = [
-    [one, two],
-    [two, one],
-    [one, none],
-    [none, one],
+    [first, second],
+    [second, first],
+    [first, none],
+    [none, first],
   ]
   expect(pairs.map(([own, theirs]) => mergeLedgers(own, theirs)[0][key])).toEqual(Array(4).fill(kept))
 })
@@ -195,8 +201,8 @@ test('a rollout that somebody has ended or dismissed is not lost, although it wa
 test('rollouts that begin in the same millisecond have the same winner on every server', () => {
   const x = begin([], 'x', 'a')
   const y = begin([], 'y', 'b')
-  expect([mergeLedgers(x, y), mergeLedgers(y, x)].map((ledger) => runningOf(ledger).id)).toEqual(['x', 'x'])
-  expect(headOf(mergeLedgers(alone([], 'y', 'b', 0), alone([], 'x', 'a', 0))).id).toBe('x')
+  expect([mergeLedgers(x, y), mergeLedgers(y, x)].map((ledger) => runningRollout(ledger).id)).toEqual(['x', 'x'])
+  expect(headRollout(mergeLedgers(alone([], 'y', 'b', 0), alone([], 'x', 'a', 0))).id).toBe('x')
 })
 
 test("a team's rollout is given up after a minute", () => {

@@ -2,14 +2,14 @@ import { maxOf, minOf, SILENCE_MS } from '@windrose/system'
 import { formatSpan } from '@windrose/text'
 import {
   doneRollouts,
-  headOf,
+  headRollout,
   LEDGER_LIMITS,
   mergeLedgers,
   openRollouts,
   type Rollout,
   type RolloutLedger,
   recentRollouts,
-  runningOf,
+  runningRollout,
 } from './ledger.ts'
 
 /** The result of a server's trial of a revision. */
@@ -35,18 +35,21 @@ export const TEAM_DEADLINE_MS = 60_000
 
 /** Adds the facts that follow from a server's view. Every server does the same, so none is needed to end a rollout. */
 export function stepRollouts(ledger: RolloutLedger, view: RolloutView): RolloutLedger {
-  const running = runningOf(ledger)
+  const running = runningRollout(ledger)
   const changed = openRollouts(ledger).map((rollout) => {
     if (rollout === running) return advance(rollout, view)
     // Without this fact the loser would begin when the winner is aborted, after its author has seen that it lost.
-    const winner = running ?? headOf(ledger)!
-    return { ...rollout, dropped: { by: view.self, why: formatLoss(winner), at: view.timeMs, lostTo: winner.id } }
+    const winner = running ?? headRollout(ledger)!
+    return {
+      ...rollout,
+      dropped: { by: view.self, why: formatLostRollout(winner), at: view.timeMs, lostTo: winner.id },
+    }
   })
   return changed.length === 0 ? ledger : mergeLedgers(ledger, changed)
 }
 
 /** Why a rollout has lost. */
-export function formatLoss(winner: Rollout): string {
+export function formatLostRollout(winner: Rollout): string {
   return `rollout ${winner.id} of ${winner.author} has won`
 }
 
@@ -72,17 +75,22 @@ export function nextRollout(
   ledger: RolloutLedger,
   asked: Omit<Rollout, 'parent' | 'knew' | 'forgot' | 'generation' | 'agreed'>,
 ): Rollout {
-  const head = headOf(ledger)
+  const head = headRollout(ledger)
   const recent = new Set(recentRollouts(ledger))
   const generations = doneRollouts(ledger)
-    .filter((one) => recent.has(one))
-    .map((one) => one.generation)
+    .filter((rollout) => recent.has(rollout))
+    .map((rollout) => rollout.generation)
   const generation = maxOf([0, ...generations]) + 1
   const forgot = minOf([generation, ...generations]) - 1
   const knew = ledger
-    .flatMap((one) => (one.doneAt !== undefined && (recent.has(one) || one.generation > forgot) ? one.id : []))
+    .flatMap((rollout) =>
+      rollout.doneAt !== undefined && (recent.has(rollout) || rollout.generation > forgot) ? rollout.id : [],
+    )
     .slice(0, 2 * LEDGER_LIMITS.newest)
   // A server with a slow clock must not make a record that counts as the oldest, and is the first to be forgotten.
-  const at = ledger.reduce((max, one) => (one.generation === generation ? Math.max(max, one.at + 1) : max), asked.at)
+  const at = ledger.reduce(
+    (max, rollout) => (rollout.generation === generation ? Math.max(max, rollout.at + 1) : max),
+    asked.at,
+  )
   return { ...asked, parent: head?.id ?? null, knew, forgot, generation, at, agreed: [] }
 }

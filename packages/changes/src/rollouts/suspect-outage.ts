@@ -12,9 +12,9 @@ export function suspectOutage(
   fallen: readonly IndexedEndpoint[],
   passing: readonly IndexedEndpoint[],
 ): string | undefined {
-  const siteOf = (one: IndexedEndpoint): string => fleet.verdicts.records.of(one).pool.site
+  const siteOf = (endpoint: IndexedEndpoint): string => fleet.verdicts.records.of(endpoint).pool.site
   const [site, ...others] = new Set(failing.map(siteOf))
-  const isThere = (one: IndexedEndpoint): boolean => siteOf(one) === site
+  const isThere = (endpoint: IndexedEndpoint): boolean => siteOf(endpoint) === site
   if (site === undefined || others.length > 0 || passing.some(isThere)) return undefined
   const suspicion = `site ${site} may be down, and the change may be harmless`
   if (fallen.some(isThere)) return `${suspicion} (unchanged checks have failed there too)`

@@ -19,7 +19,7 @@ export function ownDetails(fleet: Fleet): DetailLookup {
  * The common results. A target without a vote counts as down if its probe here has failed. The first server of a rollout
  * `isAhead` of the others.
  */
-export function statesOf(fleet: Fleet, isAhead: boolean): Uint8Array {
+export function trialStates(fleet: Fleet, isAhead: boolean): Uint8Array {
   const { endpointIndex, votes, pushes, verdicts, clock } = fleet
   const details = ownDetails(fleet)
   const byNamed = namedStates(fleet, isAhead)
@@ -39,10 +39,10 @@ function namedStates(fleet: Fleet, isAhead: boolean): (position: number) => numb
   return (i) => {
     const state = votes.undecided.has(i) ? TargetState.none : votes.global[i]!
     if (isUpState(state)) return state
-    const witnesses = voters.map((one) => ({
-      ...one,
-      detail: fleet.details(one.key)(i),
-      isBehind: behind.has(one.key),
+    const witnesses = voters.map((voter) => ({
+      ...voter,
+      detail: fleet.details(voter.key)(i),
+      isBehind: behind.has(voter.key),
     }))
     const count = tallyNamed(witnesses, endpointIndex.targets, i)
     const named = count('reaches', 'behind', ...LACKING)
@@ -95,7 +95,7 @@ export function findReason(fleet: Fleet, positions: readonly number[]): string |
   const { targets } = fleet.endpointIndex
   for (const { key, vantage } of fleet.voters()) {
     const details = positions.filter((i) => mayVote(vantage, targets[i]!.check)).map(fleet.details(key))
-    const reason = details.find((one) => one?.isUp === false)?.reason
+    const reason = details.find((detail) => detail?.isUp === false)?.reason
     if (reason !== undefined) return key === undefined ? reason : `${reason} (from ${vantage})`
   }
   return undefined

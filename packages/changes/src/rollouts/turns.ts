@@ -1,10 +1,10 @@
-import { type RolloutLedger, runningOf } from './ledger.ts'
-import type { Owner } from './owners.ts'
+import { type RolloutLedger, runningRollout } from './ledger.ts'
+import type { RolloutOwner } from './owners.ts'
 
 /** An owner that waits at some server for its turn. */
 export interface Waiter {
   /** Left out for the platform. */
-  readonly team?: Owner
+  readonly team?: RolloutOwner
   /** Whether its last request here came to no rollout. Otherwise a team could keep the first place by sending invalid files. */
   readonly isLast?: boolean | undefined
 }
@@ -23,9 +23,9 @@ export interface TurnView {
  * Decides which owner begins the next rollout: the platform, then the team whose last rollout is the oldest. All servers compute the
  * same order from what they publish, so they seldom begin at once. That is no lock: the ledger decides if they do.
  */
-export class Turns {
+export class RolloutTurns {
   #waiting: readonly Waiter[] = []
-  readonly #refusedAt = new Map<Owner, number>()
+  readonly #refusedAt = new Map<RolloutOwner, number>()
   #free: { readonly ledger: RolloutLedger; readonly since: number } | undefined
 
   /** The owners that wait here. It is the same list until it changes. */
@@ -34,8 +34,8 @@ export class Turns {
   }
 
   /** Puts a request into the queue. Undefined if too many requests of this owner wait already. */
-  join(team: Owner, now: number): Waiter | undefined {
-    if (this.#waiting.filter((one) => one.team === team).length >= WAITING_MAX) return undefined
+  join(team: RolloutOwner, now: number): Waiter | undefined {
+    if (this.#waiting.filter((waiter) => waiter.team === team).length >= WAITING_MAX) return undefined
     for (const [owner, at] of this.#refusedAt) if (now - at > PENALTY_MS) this.#refusedAt.delete(owner)
     const waiter = { team, ...(team !== undefined && this.#refusedAt.has(team) && { isLast: true }) }
     this.#waiting = [...this.#waiting, waiter]
@@ -43,14 +43,14 @@ export class Turns {
   }
 
   leave(waiter: Waiter, hasBegun: boolean, now: number): void {
-    this.#waiting = this.#waiting.filter((one) => one !== waiter)
+    this.#waiting = this.#waiting.filter((other) => other !== waiter)
     if (hasBegun) this.#refusedAt.delete(waiter.team)
     else this.#refusedAt.set(waiter.team, now)
   }
 
   /** Whether no rollout runs, and nobody goes before this waiter. */
   isDue(waiter: Waiter, { ledger, self, peers, now }: TurnView): boolean {
-    if (runningOf(ledger) !== undefined) return false
+    if (runningRollout(ledger) !== undefined) return false
     if (this.#free?.ledger !== ledger) this.#free = { ledger, since: now }
     const compare = orderIn(ledger)
     if (this.#waiting.toSorted(compare)[0] !== waiter) return false
@@ -66,7 +66,7 @@ export class Turns {
 function orderIn(ledger: RolloutLedger): (a: Waiter, b: Waiter) => number {
   // The newest comes first in a ledger. A rollout that lost at once was no turn.
   const ageOf = ({ team }: Waiter): number => {
-    const position = ledger.findIndex((one) => one.team === team && one.dropped?.lostTo === undefined)
+    const position = ledger.findIndex((rollout) => rollout.team === team && rollout.dropped?.lostTo === undefined)
     return position < 0 ? ledger.length : position
   }
   const classOf = ({ team, isLast }: Waiter): number => (team === undefined ? 0 : isLast ? 2 : 1)

@@ -1,10 +1,10 @@
 import {
   type Configuration,
   filesOfTeam,
-  isError,
+  isErrorProblem,
   type RevisionFiles,
+  readRevisionTexts,
   readTeamFileName,
-  readTexts,
   TEAM_FILE,
   TEAM_LIMITS,
   type TeamTexts,
@@ -17,7 +17,7 @@ import { compressRevision, PACKED_OCTETS_MAX } from '../rollouts/revision-cache.
 
 /** The texts of a request, if they are within the team's limits. Throws an ApiError. */
 export function admitTexts(configuration: Configuration, sent: TeamTexts): TeamTexts {
-  const read = readTexts(sent)
+  const read = readRevisionTexts(sent)
   if ('problem' in read) throw new ApiError(400, read.problem)
   const entries = Object.entries(read.files)
   if (!Object.hasOwn(read.files, TEAM_FILE))
@@ -73,5 +73,7 @@ export function problemsFor(team: string, problems: readonly Problem[]): readonl
     const found = readTeamFileName(problem.position.file)
     return found?.team === team ? { ...problem, position: { ...problem.position, file: found.path } } : []
   })
-  return own.some(isError) ? own : [...own, ...problems.filter(isError).map(({ sourceLine: _, ...problem }) => problem)]
+  return own.some(isErrorProblem)
+    ? own
+    : [...own, ...problems.filter(isErrorProblem).map(({ sourceLine: _, ...problem }) => problem)]
 }

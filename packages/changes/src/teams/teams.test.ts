@@ -40,8 +40,8 @@ afterEach(async () => {
 /** Lets time pass until the response has come. */
 async function reply(request) {
   let found: unknown
-  const settle = (one) => {
-    found = one
+  const settle = (pending) => {
+    found = pending
   }
   request.then(settle, settle)
   await clock.until(() => found !== undefined)
@@ -61,7 +61,7 @@ const platform = (text, more = {}) => ({
 })
 const filesOf = async (team, query = '') =>
   (await api.call('GET', `/api/v1/teams/${team}/files${query}`, AUTHORIZED)).json()
-const refusal = (one) => `${one.statusCode} ${one.json().detail}`
+const refusal = (response) => `${response.statusCode} ${response.json().detail}`
 const served = () => server.served.current.compiled.configuration
 const isRunning = () => fleet().rollouts[0]?.phase === 'first'
 
@@ -94,7 +94,7 @@ test('owners who apply at once all succeed, the platform first, and none undoes 
     send('POST', 'rollouts', platform(PLATFORM.replace('60s', '61s'))),
   ]
   const replies = await reply(Promise.all([blocking, ...requests]))
-  expect(replies.map((one) => one.json().phase)).toEqual(['aborted', 'done', 'done', 'done'])
+  expect(replies.map((response) => response.json().phase)).toEqual(['aborted', 'done', 'done', 'done'])
   expect(replies[0].json().aborted.why).toContain('within 60 s')
   expect(fleet().rollouts.map(({ team }) => team)).toEqual(['shop', 'mail', undefined, 'shop', undefined])
   expect(server.reloader.applied).toMatchObject({

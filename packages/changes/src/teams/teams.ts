@@ -10,17 +10,17 @@ import { findLostEntries } from '../rollouts/requests/guard-teams.ts'
 import { refuseRemovedNames } from '../rollouts/requests/keep-names.ts'
 import { findLatestChange } from '../rollouts/requests/latest-change.ts'
 import { packOwn } from '../rollouts/requests/pack-own.ts'
-import { planRollback, type WayBack } from '../rollouts/requests/plan-rollback.ts'
+import { planRollback, type RollbackTarget } from '../rollouts/requests/plan-rollback.ts'
 import { orThrowRefusal } from '../rollouts/requests/refusals.ts'
 import {
-  bodyOf,
-  type Change,
-  obtainOf,
+  obtainRevisionOf,
   type PreparedChange,
+  type RolloutRequest,
   refuseUnlessReady,
   rollOut,
+  rolloutBody,
 } from '../rollouts/requests/roll-out.ts'
-import { hashOf } from '../rollouts/revision-cache.ts'
+import { revisionHash } from '../rollouts/revision-cache.ts'
 import type { RolloutDriver } from '../rollouts/rollout-driver.ts'
 import { admitTeamRevision } from '../what-if/candidate.ts'
 import type { Planner } from '../what-if/plan-route.ts'
@@ -92,8 +92,8 @@ export function startTeams(server: Server, rollouts: RolloutDriver, makePlan: Pl
     }
   }
 
-  async function textsOf({ earlier }: WayBack, team: string, base: RevisionFiles): Promise<TeamTexts> {
-    if (earlier !== undefined) return filesOfTeam((await obtainOf(rollouts, earlier)).teams, team)!.files
+  async function textsOf({ earlier }: RollbackTarget, team: string, base: RevisionFiles): Promise<TeamTexts> {
+    if (earlier !== undefined) return filesOfTeam((await obtainRevisionOf(rollouts, earlier)).teams, team)!.files
     return filesOfTeam(base.teams, team)?.previous ?? {}
   }
 
@@ -131,11 +131,12 @@ export function startTeams(server: Server, rollouts: RolloutDriver, makePlan: Pl
     'PUT /api/v1/teams/{team}/files',
     async ({ team, files, parent, failIfAborted, keepNames, author, ...about }, call) => {
       const texts = admitTexts(admit(team).configuration, files)
-      const prepare: Change['prepare'] = async (inForce, signal) => {
+      const prepare: RolloutRequest['prepare'] = async (inForce, signal) => {
         const prepared = await tryTexts(team, await orOwn(inForce, call), texts, { isSent: true, keepNames }, signal)
         const was = filesOfTeam(inForce?.teams, team)
         const is = filesOfTeam(prepared.revision.teams, team)!
-        if (was === undefined || hashOf({ files: was.files }) !== hashOf({ files: is.files })) return prepared
+        if (was === undefined || revisionHash({ files: was.files }) !== revisionHash({ files: is.files }))
+          return prepared
         // The same files end a mark or a loss, and must not take the place of the way back.
         const { head, lost } = ownRollouts(rollouts.ledger, team)
         if (!was.isOverruled && lost.length === 0 && head !== undefined) return undefined
@@ -166,8 +167,8 @@ export function startTeams(server: Server, rollouts: RolloutDriver, makePlan: Pl
     const asked = { author: authorOf(call.caller, input.author), reason }
     const ended = way.action === 'begin' ? way.aborts : way.action === 'abort' ? way.rollout : undefined
     if (ended !== undefined) await rollouts.abort(ended, asked)
-    if (way.action !== 'begin') return bodyOf(rollouts, way.rollout.id)
-    const prepare: Change['prepare'] = async (inForce, signal) => {
+    if (way.action !== 'begin') return rolloutBody(rollouts, way.rollout.id)
+    const prepare: RolloutRequest['prepare'] = async (inForce, signal) => {
       const base = await orOwn(inForce, call)
       return tryTexts(team, base, await textsOf(way, team, base), { isSent: false }, signal)
     }

@@ -1,14 +1,14 @@
 import type { PlanBody } from '@windrose/api'
 import type { Call, Server } from '@windrose/core'
-import { administersFleet, authorOf, flattenWarning, whoAsks } from '@windrose/core'
+import { administersFleet, authorOf, callerKeyOf, flattenWarning } from '@windrose/core'
 import type { Fleet } from '@windrose/fleet'
 import { countVotes } from '@windrose/health'
-import type { Traffic } from '@windrose/history'
+import type { TrafficMeter } from '@windrose/history'
 import { recentQueries } from '@windrose/history'
 import { judgeChains } from '@windrose/monitoring'
 import type { AddedEndpoint, ConfigurationFiles } from '@windrose/snapshot'
 import type { Source } from '@windrose/system'
-import { presentState, type Referrers } from '@windrose/what-if'
+import { capturePresentState, type Referrers } from '@windrose/what-if'
 import { admitCandidate, admitRevision, type Candidate, isOnDisk, orThrowConcealed } from './candidate.ts'
 
 /** Makes the plan of a candidate. Only an administrator's request runs its checks, reads its sources and sees tokens. Throws an ApiError. */
@@ -23,7 +23,7 @@ export interface LatestChange {
 /** Plans against what the server serves at the time of each call. */
 export function createPlanner(
   server: Server,
-  traffic: Traffic,
+  traffic: TrafficMeter,
   added: Source<readonly AddedEndpoint[]>,
   referrers: () => Referrers,
 ): Planner {
@@ -32,7 +32,7 @@ export function createPlanner(
   return async (candidate, { caller, signal, request }, latest) => {
     const isAdministrator = administersFleet(caller)
     const { keys, configuration, kept } = served.current.compiled
-    const state = presentState(served.current, fleet, clock.wallMs())
+    const state = capturePresentState(served.current, fleet, clock.wallMs())
     const present = {
       ...state,
       compiled: { ...state.compiled, ...(keys && { keys }) },
@@ -54,7 +54,7 @@ export function createPlanner(
       chainRisks,
       undone = [],
       ...body
-    } = await orThrowConcealed(await whatIf.run(task, whoAsks(request), signal, candidate.isUrgent), candidate)
+    } = await orThrowConcealed(await whatIf.run(task, callerKeyOf(request), signal, candidate.isUrgent), candidate)
     const selected = candidate.select?.(body.warnings) ?? body.warnings
     const concealed = await Promise.all(selected.map(candidate.conceal))
     // A warning without its text would only alarm.

@@ -1,17 +1,17 @@
 import { Readable } from 'node:stream'
 import type { Call, Server } from '@windrose/core'
-import { ApiError, authorOf, formatTime, orThrow, whoAsks } from '@windrose/core'
+import { ApiError, authorOf, callerKeyOf, formatTime, orThrow } from '@windrose/core'
 import { type Name, ROOT, readName } from '@windrose/dns'
-import type { History, Traffic } from '@windrose/history'
+import type { History, TrafficMeter } from '@windrose/history'
 import { recallState, recentQueries, servicesBySize } from '@windrose/history'
 import { explainUnreliable } from '@windrose/monitoring'
 import { type AddedEndpoint, type Generation, namesByService } from '@windrose/snapshot'
 import type { Source } from '@windrose/system'
 import {
+  capturePresentState,
   DatabaseReaders,
   explainQuestion,
-  presentState,
-  questionOf,
+  questionOfRequest,
   type Referrers,
   type WhatIfTask,
 } from '@windrose/what-if'
@@ -20,7 +20,7 @@ import { createPlanner, type Planner } from './plan-route.ts'
 
 interface Needs {
   readonly history: History
-  readonly traffic: Traffic
+  readonly traffic: TrafficMeter
   readonly added: Source<readonly AddedEndpoint[]>
   readonly referrers: () => Referrers
 }
@@ -32,13 +32,13 @@ interface Needs {
 export function startWhatIf(server: Server, { history, traffic, added, referrers }: Needs): Planner {
   const { host, routes, served, fleet } = server
   const readers = new DatabaseReaders()
-  const present = () => presentState(served.current, fleet, host.clock.wallMs())
+  const present = () => capturePresentState(served.current, fleet, host.clock.wallMs())
   const withAdded = () => ({ ...present(), added: added.current })
   const run = <Task extends WhatIfTask>(task: Task, { request, signal }: Call) =>
-    host.whatIf.run(task, whoAsks(request), signal)
+    host.whatIf.run(task, callerKeyOf(request), signal)
 
   routes.add('GET /api/v1/explain', async (asked, call) => {
-    const question = questionOf(asked, asked.name ?? mainName(served.current.compiled))
+    const question = questionOfRequest(asked, asked.name ?? mainName(served.current.compiled))
     if ('area' in question) return orThrow(await run({ kind: 'explain', present: present(), question }, call))
     const at = asked.at ?? asked.code?.at
     if (at !== undefined) {

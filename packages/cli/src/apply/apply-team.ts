@@ -2,7 +2,7 @@ import { confirm, ExitCode, print, printJson, printNote, progress } from '@windr
 import type { ControlClient } from '../client/control-client.ts'
 import { askTeamPlan, packTeamFiles, teamFileNamer } from '../plan/ask-plan.ts'
 import { FolderHistory } from '../plan/outdated-folder.ts'
-import { planText } from '../plan/plan-text.ts'
+import { formatPlan } from '../plan/plan-text.ts'
 import { originOf } from '../plan/refuse-undoing.ts'
 import type { APPLY } from '../verbs/change.ts'
 import type { InputOf } from '../verbs/define-verb.ts'
@@ -16,7 +16,7 @@ export async function applyTeam(client: ControlClient, input: InputOf<typeof APP
   const history = new FolderHistory(file, fleet, team)
   progress('planning')
   const plan = await askTeamPlan(client, file, team, files, history.since)
-  ;(input.json ? printNote : print)(planText(plan))
+  ;(input.json ? printNote : print)(formatPlan(plan))
   const inForce = fleet.rollouts.find(({ id }) => id === fleet.head)
   if (
     inForce !== undefined &&

@@ -19,7 +19,7 @@ import { findServerOf } from '../config/find-own-file.ts'
 import { advisingTeam } from '../plan/advise-team.ts'
 import { askPlan } from '../plan/ask-plan.ts'
 import { FolderHistory } from '../plan/outdated-folder.ts'
-import { planText } from '../plan/plan-text.ts'
+import { formatPlan } from '../plan/plan-text.ts'
 import { originOf, refuseUndoing } from '../plan/refuse-undoing.ts'
 import type { APPLY } from '../verbs/change.ts'
 import type { InputOf } from '../verbs/define-verb.ts'
@@ -43,7 +43,7 @@ export async function apply(input: InputOf<typeof APPLY>): Promise<ExitCode> {
   const plan = await advisingTeam(file, () =>
     askPlan(client, file, { overrule, since: history.since, revision, outline }),
   )
-  ;(input.json ? printNote : print)(planText(plan))
+  ;(input.json ? printNote : print)(formatPlan(plan))
   const compared = await compareMachine(client, machineSettings)
   const notApplied = compared?.differing ?? Object.keys(machineSettings)
   if (notApplied.length > 0) {

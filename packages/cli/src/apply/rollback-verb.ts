@@ -1,12 +1,12 @@
 import { CommandFailure, confirm, type ExitCode, print, printNote } from '@windrose/terminal'
 import { clientOf } from '../client/api-options.ts'
 import { chooseTeam } from '../client/choose-team.ts'
-import { planText } from '../plan/plan-text.ts'
-import { planLines, rolloutTitle } from '../rollouts/rollout-lines.ts'
+import { formatPlan } from '../plan/plan-text.ts'
+import { formatRolloutTitle, planLines } from '../rollouts/rollout-lines.ts'
 import type { ROLLBACK } from '../verbs/change.ts'
 import type { InputOf } from '../verbs/define-verb.ts'
 import { askRollbackPlan } from './rollback-plan.ts'
-import { admitPlan, checkFleet, isRunning, runRollout } from './run-rollout.ts'
+import { admitPlan, checkFleet, isRolloutRunning, runRollout } from './run-rollout.ts'
 
 /** `windrose rollback`. Returns the exit code. */
 export async function rollback(input: InputOf<typeof ROLLBACK>): Promise<ExitCode> {
@@ -15,7 +15,7 @@ export async function rollback(input: InputOf<typeof ROLLBACK>): Promise<ExitCod
   const team = await chooseTeam(client, input)
   const fleet = await checkFleet(client, { mayRun: true, team })
   const { head, rollouts } = fleet
-  const running = rollouts.find(isRunning)
+  const running = rollouts.find(isRolloutRunning)
   const current = running ?? rollouts.find(({ id }) => id === head)
   if (current === undefined) {
     const ofPlatform = fleet.heads === undefined ? '' : " by the platform. For a team's files, add --team TEAM"
@@ -31,17 +31,19 @@ export async function rollback(input: InputOf<typeof ROLLBACK>): Promise<ExitCod
       `no rollout ${JSON.stringify(target)} was applied: "windrose history --since 7d" lists them`,
     )
   }
-  const rereads = to === 'files' && rollouts.some((one) => one.id === head && one.content !== null)
+  const rereads = to === 'files' && rollouts.some((rollout) => rollout.id === head && rollout.content !== null)
   const files = `each server's local configuration, as ${rereads ? 'it is now' : 'that server last served it'}`
   const before = team === undefined ? files : `the files that team ${team} had before`
-  const back = earlier === undefined ? before : rolloutTitle(earlier)
+  const back = earlier === undefined ? before : formatRolloutTitle(earlier)
   const isJoined = running?.kind === 'rollback' && to === undefined
   const show = input.json ? printNote : print
   const state = running === undefined ? 'in force:' : 'running: '
-  show(`${state} ${rolloutTitle(current)}\n${isJoined ? 'it is a rollback already, and goes on' : `back to:  ${back}`}`)
+  show(
+    `${state} ${formatRolloutTitle(current)}\n${isJoined ? 'it is a rollback already, and goes on' : `back to:  ${back}`}`,
+  )
   // A running rollout is ended at once: its servers may be doing harm, and differ in what they serve.
   const plan = running === undefined ? await askRollbackPlan(client, input, team) : undefined
-  if (plan !== undefined) show(`\n${planText({ ...plan, after: { ...plan.after, file: 'the rollback' } })}`)
+  if (plan !== undefined) show(`\n${formatPlan({ ...plan, after: { ...plan.after, file: 'the rollback' } })}`)
   else if (!isJoined && to === undefined && current.plan !== '') {
     show(['it undoes what was planned as:', ...planLines(current).map((line) => `    ${line}`)].join('\n'))
   }

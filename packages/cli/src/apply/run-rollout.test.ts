@@ -154,7 +154,7 @@ test.each([
   ['adds an address that most vantages never reach', [UNREACHED], [WARNING]],
 ])('the command says "checks agree" only when that is known, for a rollout that %s', async (_, polls, said) => {
   const steps = polls.map(
-    (one) => (response) => response.end(JSON.stringify({ ...BODY, rollouts: [{ ...AGREED, ...one }] })),
+    (poll) => (response) => response.end(JSON.stringify({ ...BODY, rollouts: [{ ...AGREED, ...poll }] })),
   )
   const { output } = await rollOut(await listen(answer, ...steps))
   expect(output.match(/checks agree|warning: [^;]*/g)).toEqual(said)

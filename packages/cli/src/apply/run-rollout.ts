@@ -18,7 +18,7 @@ import { ResponseLost } from '../client/request-failures.ts'
 import { TURN_MS } from '../client/waits.ts'
 import { planSummary } from '../plan/plan-text.ts'
 import { ownerView } from '../rollouts/owner-view.ts'
-import { rolloutTitle } from '../rollouts/rollout-lines.ts'
+import { formatRolloutTitle } from '../rollouts/rollout-lines.ts'
 import type { ROLLBACK } from '../verbs/change.ts'
 import type { InputOf } from '../verbs/define-verb.ts'
 
@@ -51,9 +51,9 @@ export async function checkFleet(
 ): Promise<RolloutsBody> {
   const fleet = ownerView(await client.call('GET /api/v1/rollouts'), team)
   if (fleet.unavailable !== undefined) throw new CommandFailure(fleet.unavailable)
-  const running = fleet.rollouts.find(isRunning)
+  const running = fleet.rollouts.find(isRolloutRunning)
   if (running !== undefined && !mayRun) {
-    throw new CommandFailure(`another apply won: wait for the end of ${rolloutTitle(running)}`)
+    throw new CommandFailure(`another apply won: wait for the end of ${formatRolloutTitle(running)}`)
   }
   warnOfServers(fleet)
   return fleet
@@ -160,7 +160,7 @@ export async function followRollout(
       .then((all) => ({ ...all, settled: ownerView(all, team).settled }))
       .catch((error: Error) => error)
     signal.throwIfAborted()
-    const rollout = fleet instanceof Error ? undefined : fleet.rollouts.find((one) => one.id === id)
+    const rollout = fleet instanceof Error ? undefined : fleet.rollouts.find((candidate) => candidate.id === id)
     if (fleet instanceof Error || rollout === undefined) {
       const why = fleet instanceof Error ? fleet.message : 'the server does not know it'
       if (missed === 0)
@@ -174,12 +174,12 @@ export async function followRollout(
     missed = 0
     heardAt = performance.now()
     for (const { server, state } of rollout.servers) {
-      const text = state === 'agrees' && !isRunning(rollout) ? undefined : STATES[state]
+      const text = state === 'agrees' && !isRolloutRunning(rollout) ? undefined : STATES[state]
       if (text !== undefined && shown.get(server) !== state) printNote(`  ${server}: ${text}`)
       shown.set(server, state)
     }
     const isKnown = fleet.settled && !fleet.awaitsVantages && rollout.unreached === undefined
-    if (!isRunning(rollout) && (isKnown || ++afterEnd > SETTLING_POLLS)) return { rollout, fleet }
+    if (!isRolloutRunning(rollout) && (isKnown || ++afterEnd > SETTLING_POLLS)) return { rollout, fleet }
   }
   throw new CommandFailure(`rollout ${id} is still running: ${GOES_ON}`, ExitCode.unreachable)
 }
@@ -213,7 +213,7 @@ function formatOutcome(rollout: RolloutBody, fleet: RolloutsBody): string {
 }
 
 /** Whether a rollout has not ended yet. */
-export function isRunning({ phase }: RolloutBody): boolean {
+export function isRolloutRunning({ phase }: RolloutBody): boolean {
   return phase === 'first' || phase === 'rest'
 }
 

@@ -18,7 +18,7 @@ export function askZonesWith(options: { readonly resolver?: string }): AskZones 
         return {
           apex,
           inParent,
-          anywhere: servers.flatMap((one) => one.toLowerCase().split(' ')),
+          anywhere: servers.flatMap((server) => server.toLowerCase().split(' ')),
           ttl: ttl ?? UNDELEGATED_TTL,
         }
       } catch (error) {

@@ -25,7 +25,7 @@ import type { CHECK } from '../verbs/start.ts'
 
 type Surroundings = Parameters<typeof checkDelegation>[1]
 /** The result of checking a zone's delegation. */
-export type Report = Awaited<ReturnType<typeof checkDelegation>>
+export type LiveReport = Awaited<ReturnType<typeof checkDelegation>>
 
 /**
  * `windrose check --live ZONE`: compares the zone's delegation on the Internet with the configuration. If no file is named and there
@@ -83,16 +83,16 @@ async function readConfigured(
       existsSync(file) ? `${file} has errors: see "windrose check ${file}"` : problems[0]!.message,
     )
   }
-  const zone = zones.findIndex((one) => equalNames(one.apex, apex))
+  const zone = zones.findIndex((candidate) => equalNames(candidate.apex, apex))
   if (zone < 0) {
-    const known = configuration.zones.map((one) => one.apex).join(', ')
+    const known = configuration.zones.map((candidate) => candidate.apex).join(', ')
     throw new CommandFailure(`no zone "${text}" in ${file}; it has ${known || 'none'}`)
   }
   return { zone: describeZone(configuration, zones, zone), resolvers: configuration.server.resolvers }
 }
 
 /** Compares the delegation with the zone of the first name server that answers. Rejects if the parent does not answer. */
-export async function checkServed(apex: Name, surroundings: Surroundings): Promise<Report> {
+export async function checkServed(apex: Name, surroundings: Surroundings): Promise<LiveReport> {
   // With an empty zone the findings mean nothing, but the servers are those that the parent names.
   const { servers } = await checkDelegation({ apex, zones: linkZones([]), signer: undefined }, surroundings)
   const failures: string[] = []
@@ -147,7 +147,7 @@ function describeZone(
     sample: {
       qname: name.owner,
       qtype,
-      print: (records) => {
+      format: (records) => {
         const addresses = records.filter(({ rtype }) => rtype === qtype).map(({ rdata }) => formatAddress(rdata))
         return [...new Set(addresses.map((address) => siteOf.get(address) ?? address))].sort()
       },

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
-import { GROUPS } from '../verbs/groups.ts'
+import { VERB_GROUPS } from '../verbs/groups.ts'
 import { checkProduction } from './check-production.ts'
-import { applyAcceptances, error, readAcceptances } from './finding.ts'
+import { applyAcceptances, errorFinding, readAcceptances } from './finding.ts'
 import { judgeDelegation } from './judge-delegation.ts'
 import { judgeRedundancy, judgeSetup, judgeState } from './production-findings.ts'
 
@@ -168,7 +168,7 @@ describe('accepted findings', () => {
   })
 
   test('--accept without --production is a usage error', async () => {
-    const { load } = GROUPS.flatMap(({ verbs }) => verbs).find(({ name }) => name === 'check')
+    const { load } = VERB_GROUPS.flatMap(({ verbs }) => verbs).find(({ name }) => name === 'check')
     await expect(load({ accept: ['a=b'] })).rejects.toThrow('--accept needs --production')
   })
 
@@ -176,7 +176,7 @@ describe('accepted findings', () => {
     const text = fc.oneof(fc.string(), fc.string({ unit: 'binary' }))
     await fc.assert(
       fc.property(text, text, (subject, middle) => {
-        const finding = error('kind', 'message', 'hint', subject)
+        const finding = errorFinding('kind', 'message', 'hint', subject)
         const reason = `a${middle}z`
         expect(finding.id).not.toMatch(/['\s]/)
         expect(applyAcceptances([finding], readAcceptances([`${finding.id}=${reason}`]))).toEqual({

@@ -5,7 +5,7 @@ import { formatPlainCount, printableText } from '@windrose/text'
 import { clientOf } from '../client/api-options.ts'
 import type { InputOf } from '../verbs/define-verb.ts'
 import type { CHECK } from '../verbs/start.ts'
-import { checkServed, type Report, surroundingsOf } from './check-live.ts'
+import { checkServed, type LiveReport, surroundingsOf } from './check-live.ts'
 import { applyAcceptances, readAcceptances } from './finding.ts'
 import { judgeDelegation } from './judge-delegation.ts'
 import { judgeRedundancy, judgeSetup, judgeState } from './production-findings.ts'
@@ -47,7 +47,7 @@ export async function checkProduction(input: InputOf<typeof CHECK>): Promise<Exi
 }
 
 /** A parent that does not answer is a finding, so that the others are still shown. */
-async function askDelegation(zone: string, surroundings: ReturnType<typeof surroundingsOf>): Promise<Report> {
+async function askDelegation(zone: string, surroundings: ReturnType<typeof surroundingsOf>): Promise<LiveReport> {
   try {
     const apex = readName(zone)
     if ('problem' in apex) throw new Error(apex.problem)

@@ -2,7 +2,7 @@ import { basename } from 'node:path'
 import type { Configuration } from '@windrose/config'
 import { MAIN_FILE, readConfiguration, SERVER_NEEDS_FILE } from '@windrose/config'
 import { mayBeTooLarge } from '@windrose/geo'
-import { type GuaranteeProof, problemsOf, proveGuarantees } from '@windrose/guarantees'
+import { type GuaranteeProof, proofProblems, proveGuarantees } from '@windrose/guarantees'
 import { findStateRefusal } from '@windrose/server'
 import { Geographies, warnOfLostNames } from '@windrose/snapshot'
 import { realMachine } from '@windrose/system'
@@ -85,7 +85,7 @@ function checkGuarantees(configuration: Configuration | undefined): {
     return { proofs: [], problems: [{ severity: 'error', message: geography.refusal, ...at }] }
   }
   const proofs = proveGuarantees(configuration, geography.maps)
-  return { proofs, problems: problemsOf(proofs) }
+  return { proofs, problems: proofProblems(proofs) }
 }
 
 /** What was proven, and then each assumption once. */

@@ -2,7 +2,7 @@ import { hash } from 'node:crypto'
 import { CommandFailure, ExitCode } from '@windrose/terminal'
 
 /** Something that stands between a fleet and real traffic. `hint` is its remedy. */
-export interface Finding {
+export interface ProductionFinding {
   readonly level: 'error' | 'warn'
   readonly kind: string
   /** What `--accept` calls it: the kind, and what it is about. */
@@ -12,7 +12,12 @@ export interface Finding {
 }
 
 /** Makes a finding that fails the check. Without a `subject`, an acceptance lasts only while the message stays the same. */
-export function error(kind: string, message: string, hint: string, subject: string = digestOf(message)): Finding {
+export function errorFinding(
+  kind: string,
+  message: string,
+  hint: string,
+  subject: string = digestOf(message),
+): ProductionFinding {
   const id = subject === '' ? kind : `${kind}:${/^[\w.,:/@-]{1,500}$/.test(subject) ? subject : digestOf(subject)}`
   return { level: 'error', kind, id, message, hint }
 }
@@ -40,23 +45,28 @@ export function readAcceptances(texts: readonly string[]): ReadonlyMap<string, s
 
 /** Sets the accepted findings apart. An acceptance that is not needed is a warning: it would hide the finding's return. */
 export function applyAcceptances(
-  all: readonly Finding[],
+  all: readonly ProductionFinding[],
   reasons: ReadonlyMap<string, string>,
-): { readonly findings: readonly Finding[]; readonly accepted: readonly (Finding & { readonly reason: string })[] } {
+): {
+  readonly findings: readonly ProductionFinding[]
+  readonly accepted: readonly (ProductionFinding & { readonly reason: string })[]
+} {
   const found = new Set(all.map(({ id }) => id))
   const unused = reasons
     .keys()
     .filter((id) => !found.has(id))
     .map(
-      (id): Finding => ({
-        ...error('acceptance_unused', `no finding has the id ${id}`, 'correct or remove its --accept', id),
+      (id): ProductionFinding => ({
+        ...errorFinding('acceptance_unused', `no finding has the id ${id}`, 'correct or remove its --accept', id),
         level: 'warn',
       }),
     )
     .toArray()
   return {
     findings: [...all.filter(({ id }) => !reasons.has(id)), ...unused],
-    accepted: all.filter(({ id }) => reasons.has(id)).map((one) => ({ ...one, reason: reasons.get(one.id)! })),
+    accepted: all
+      .filter(({ id }) => reasons.has(id))
+      .map((finding) => ({ ...finding, reason: reasons.get(finding.id)! })),
   }
 }
 

@@ -1,8 +1,8 @@
 import type { SetupBody } from '@windrose/api'
-import { formatAddress, isPrivateAddress, isWildcard, readAddress } from '@windrose/ip'
+import { formatAddress, isPrivateAddress, isUnspecifiedAddress, readAddress } from '@windrose/ip'
 import { formatFirst } from '@windrose/text'
-import type { Report } from './check-live.ts'
-import { error, type Finding } from './finding.ts'
+import type { LiveReport } from './check-live.ts'
+import { errorFinding, type ProductionFinding } from './finding.ts'
 
 type NameServer = SetupBody['nameServers'][number]
 
@@ -12,10 +12,10 @@ type NameServer = SetupBody['nameServers'][number]
  */
 export function* judgeDelegation(
   zone: string,
-  { findings, delegated = [] }: Report,
+  { findings, delegated = [] }: LiveReport,
   running: readonly NameServer[],
-): Generator<Finding> {
-  for (const { level, message, hint } of findings) yield { ...error('delegation', message, hint), level }
+): Generator<ProductionFinding> {
+  for (const { level, message, hint } of findings) yield { ...errorFinding('delegation', message, hint), level }
   if (delegated.length === 0) return
   const named = running.filter((server) => delegated.some(({ address }) => listensOn(server, address)))
   const places = new Set(named.map(({ vantage }) => vantage))
@@ -29,7 +29,7 @@ export function* judgeDelegation(
   const possible = new Set([...places, ...candidates.map(({ vantage }) => vantage)])
   const hint = 'add NS and glue records for servers at two sites to the parent zone'
   if (possible.size === 0) {
-    yield error(
+    yield errorFinding(
       'not_delegated',
       `${zone} is delegated to ${list}, and no server of this fleet listens there`,
       hint,
@@ -38,10 +38,10 @@ export function* judgeDelegation(
   } else if (possible.size === 1 || isOneMachine(delegated)) {
     const [place = delegated[0]!.host] = possible.size === 1 ? possible : places
     const message = `would not survive the loss of ${place}: the parent of ${zone} names no server of this fleet at another site, only ${list}`
-    yield error('loss_not_survived', message, hint, `${place}:delegation:${zone}`)
+    yield errorFinding('loss_not_survived', message, hint, `${place}:delegation:${zone}`)
   } else {
     const message = `${zone} is delegated to ${list}, and it is unknown which servers of this fleet are behind these addresses`
-    yield { ...error('delegation', message, 'make sure that they lead to servers at two sites'), level: 'warn' }
+    yield { ...errorFinding('delegation', message, 'make sure that they lead to servers at two sites'), level: 'warn' }
   }
 }
 
@@ -59,12 +59,14 @@ function mayHaveOtherAddress({ addresses, isProxied }: NameServer): boolean {
     return address === undefined || isPrivateAddress(address)
   }
   const ipv4 = addresses.filter((text) => !text.includes(':'))
-  return isProxied === true || addresses.some(isWildcard) || (ipv4.length > 0 ? ipv4 : addresses).every(isPrivate)
+  return (
+    isProxied === true || addresses.some(isUnspecifiedAddress) || (ipv4.length > 0 ? ipv4 : addresses).every(isPrivate)
+  )
 }
 
 /** One address, or one host with an address of each family. */
-function isOneMachine(delegated: NonNullable<Report['delegated']>): boolean {
-  const count = (keyOf: (one: (typeof delegated)[number]) => unknown): number => new Set(delegated.map(keyOf)).size
+function isOneMachine(delegated: NonNullable<LiveReport['delegated']>): boolean {
+  const count = (toKey: (server: (typeof delegated)[number]) => unknown): number => new Set(delegated.map(toKey)).size
   const addresses = count(({ address }) => address)
   return (
     addresses === 1 || (count(({ host }) => host) === 1 && addresses === count(({ address }) => address.includes(':')))

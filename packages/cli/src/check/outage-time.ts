@@ -118,7 +118,7 @@ function probedIn(rule: CheckRule, checks: ReadonlyMap<string, Check>): readonly
 function findDeciding(rule: CheckRule, checks: ReadonlyMap<string, Check>): Check | undefined {
   if (rule.kind === 'check') return rule.observe ? undefined : checks.get(rule.check)
   const inOrder = (rules: readonly CheckRule[]): Check[] =>
-    rules.flatMap((one) => findDeciding(one, checks) ?? []).sort((a, b) => checkTimeMs(a)[1] - checkTimeMs(b)[1])
+    rules.flatMap((inner) => findDeciding(inner, checks) ?? []).sort((a, b) => checkTimeMs(a)[1] - checkTimeMs(b)[1])
   const all = inOrder(rule.of)
   const last = all[rule.word === 'all' ? 0 : Math.max(0, all.length - rule.least)]
   const [critical] = inOrder(leavesOf(rule).filter((leaf) => leaf.critical))

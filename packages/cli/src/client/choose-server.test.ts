@@ -70,7 +70,7 @@ test('each server has a head start of a second, and is still chosen if it answer
 test('a drain whose response is lost goes once to each other server, and its outcome is unknown if none responds', async () => {
   const all = await Promise.all([drop, dieAtWork, dieAtWork].map(listen))
   expect(await windrose('drain fra --reason fire', all)).toMatchObject({ code: 3 })
-  expect(all.flatMap(({ seen }) => seen).filter((one) => one !== 'GET /livez')).toEqual(
+  expect(all.flatMap(({ seen }) => seen).filter((request) => request !== 'GET /livez')).toEqual(
     Array(3).fill('POST /api/v1/overrides'),
   )
 })

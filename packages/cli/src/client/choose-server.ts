@@ -37,7 +37,7 @@ export async function chooseServer(
   })
   clearTimeout(timer)
   done.abort()
-  const reasons = apis.map((one) => formatFailure(new URL(one).host, failures.get(one)))
+  const reasons = apis.map((url) => formatFailure(new URL(url).host, failures.get(url)))
   if (api === undefined)
     throw new CommandFailure(['no server answered:', ...reasons].join('\n  '), ExitCode.unreachable)
   // The advice after the colon is for a command that has failed.

@@ -8,7 +8,7 @@ import { HeldSockets } from '@windrose/answering'
 import { describeProcess } from '@windrose/server/host/process/process-identity'
 import { realClock } from '@windrose/system'
 import { type Authority, createAuthority } from '../../../agent/src/testing/certificates.ts'
-import { type Control, createControl } from '../../../server/src/host/http/open-control.ts'
+import { type ControlListeners, createControl } from '../../../server/src/host/http/open-control.ts'
 import { GRANTS } from '../../../server/src/testing/control-api.ts'
 import { openFixture, type ServerFixture } from '../../../server/src/testing/server.ts'
 import { ControlClient } from './control-client.ts'
@@ -16,7 +16,7 @@ import { requireServerToken } from './read-token.ts'
 
 let authority: Authority
 let server: ServerFixture
-let control: Control
+let control: ControlListeners
 let host: string
 let metrics: string
 

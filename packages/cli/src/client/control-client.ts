@@ -5,7 +5,7 @@ import {
   type ApiClient,
   type ApiRequest,
   type CallOptions,
-  createClient,
+  createApiClient,
   EARLY_HEADERS,
   type ErrorBody,
   readLateOutcome,
@@ -20,11 +20,11 @@ import { outlastRestart } from './outlast-restart.ts'
 import { type Credential, readServerToken } from './read-server-token.ts'
 import { readGivenToken, requireServerToken } from './read-token.ts'
 import {
+  errorCodeOf,
   explainFailure,
-  failureOf,
   NotConnected,
   ResponseLost,
-  reasonOf,
+  responseFailure,
   TokenNeeded,
   Unauthorized,
 } from './request-failures.ts'
@@ -60,7 +60,7 @@ interface RequestOptions extends CallOptions {
  */
 export class ControlClient {
   /** Throws a CommandFailure, or the reason of the signal that has cancelled the request. */
-  readonly call: ApiClient<RequestOptions>['call'] = createClient<RequestOptions>((request, options) =>
+  readonly call: ApiClient<RequestOptions>['call'] = createApiClient<RequestOptions>((request, options) =>
     this.send(request, options),
   ).call
   readonly #options: ControlOptions
@@ -123,7 +123,7 @@ export class ControlClient {
     const host = new URL(await this.server()).hostname.replace(/^\[|\]$/g, '')
     const found = await lookup(host, { all: true }).catch(() => [])
     const own = Object.values(networkInterfaces()).flatMap((all = []) => all.map(({ address }) => address))
-    return !found.some((one) => isLoopback(one) || own.includes(one.address))
+    return !found.some((resolved) => isLoopback(resolved) || own.includes(resolved.address))
   }
 
   /**
@@ -204,7 +204,7 @@ export class ControlClient {
       const message = timeout.aborted
         ? `the server at ${url.host} did not answer within ${timeoutMs / 1000} s: it is busy or stuck; check its log`
         : explainFailure(error as Error, url)
-      const cause = timeout.aborted ? `no response within ${timeoutMs / 1000} s` : reasonOf(error as Error)
+      const cause = timeout.aborted ? `no response within ${timeoutMs / 1000} s` : errorCodeOf(error as Error)
       throw hasConnected ? new ResponseLost(message, url.host, cause) : new NotConnected(message, ExitCode.unreachable)
     }
     const { status, text } = outcome
@@ -219,7 +219,7 @@ export class ControlClient {
       printNote(`${file}:${line}:${column}: ${message}${hint === undefined ? '' : ` (${hint})`}`)
     }
     if (status === 401 && this.#options.tokenFile === undefined) throw new TokenNeeded(url.host, answer.tokenFile)
-    throw failureOf(status, status === 401 ? this.#explainRefusal(answer.detail) : answer.detail, problems)
+    throw responseFailure(status, status === 401 ? this.#explainRefusal(answer.detail) : answer.detail, problems)
   }
 
   /** A proxy that checks tokens does not say what is wrong. */

@@ -1,6 +1,6 @@
 import { constants, fstatSync, lstatSync, openSync, readFileSync, readlinkSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
-import { isRunning } from '@windrose/server'
+import { isProcessRunning } from '@windrose/server'
 import { ownDescriptor } from '@windrose/system'
 
 /** A token, and the URL of the server that it may be sent to. */
@@ -18,7 +18,7 @@ export function readServerToken(file: string, api: string): Credential | undefin
   if (basename(file) !== 'token') return undefined
   const lock = join(dirname(file), 'lock')
   const locker = lstatSync(lock, { throwIfNoEntry: false })
-  if (locker?.isSymbolicLink() !== true || !isRunning(readlinkSync(lock))) return undefined
+  if (locker?.isSymbolicLink() !== true || !isProcessRunning(readlinkSync(lock))) return undefined
   const token = readOwned(file)
   const addresses = readOwned(join(dirname(file), 'api'))
   if (token === undefined || addresses === undefined) return undefined
@@ -26,7 +26,7 @@ export function readServerToken(file: string, api: string): Credential | undefin
   if (![locker.uid, addresses.owner].every((uid) => uid === 0 || uid === token.owner)) return undefined
   const [pid = '', ...urls] = addresses.text.trim().split(' ')
   // A server that is starting has the lock, but the addresses are those of an earlier one, and may be another program's by now.
-  if (!isRunning(pid)) return undefined
+  if (!isProcessRunning(pid)) return undefined
   const { origin } = new URL(api)
   // The name leads to two addresses, and another program may have one of them.
   const meant = ['127.0.0.1', '[::1]'].map((address) => origin.replace(/(?<=\/\/)localhost(?=:|$)/, address))

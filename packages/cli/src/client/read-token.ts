@@ -1,14 +1,14 @@
 import { readText } from '@windrose/system'
 import { CommandFailure, ExitCode } from '@windrose/terminal'
 import { type Credential, readServerToken } from './read-server-token.ts'
-import { reasonOf, TOKEN_ADVICE } from './request-failures.ts'
+import { errorCodeOf, TOKEN_ADVICE } from './request-failures.ts'
 
 /** Reads the file of `--token-file`. Throws a CommandFailure. */
 export function readGivenToken(file: string): string {
   try {
     return readText(file).trim()
   } catch (error) {
-    const why = reasonOf(error as Error)
+    const why = errorCodeOf(error as Error)
     const advice =
       why === 'ENOENT'
         ? 'check the path; a server whose disk was full writes its token when there is room'
@@ -25,7 +25,7 @@ export function requireServerToken(file: string, api: string): Credential {
     if (found !== undefined) return found
     problem = `${file} is not the token of a server that runs on this machine at that address, as with a tunnel, a container or a full disk. If you have a token`
   } catch (error) {
-    problem = `you cannot read its own, ${file} (${reasonOf(error as Error)}). Run this as root or as the user that the server runs as. If you have another token`
+    problem = `you cannot read its own, ${file} (${errorCodeOf(error as Error)}). Run this as root or as the user that the server runs as. If you have another token`
   }
   throw new CommandFailure(`${new URL(api).host} needs a token, and ${problem}, ${TOKEN_ADVICE}`, ExitCode.unreachable)
 }

@@ -63,7 +63,7 @@ export function requireField<T>(field: T | undefined, what: string): T {
 }
 
 /** The failure for a response that is no success. */
-export function failureOf(
+export function responseFailure(
   status: number,
   detail: string = `the server answered with status ${status}`,
   problems: readonly ProblemBody[] = [],
@@ -80,13 +80,13 @@ export function failureOf(
 const NOT_READY = 'this server is starting or stopping'
 
 /** The code of an error of the system, or else its message. */
-export function reasonOf({ code, message }: NodeJS.ErrnoException): string {
+export function errorCodeOf({ code, message }: NodeJS.ErrnoException): string {
   return code ?? message
 }
 
 /** Says why a server cannot be reached, and what to do. */
 export function explainFailure(error: Error, { protocol, host, hostname }: URL): string {
-  const reason = reasonOf(error)
+  const reason = errorCodeOf(error)
   if (reason === 'ERR_TLS_CERT_ALTNAME_INVALID') {
     const names = (error as { cert?: PeerCertificate }).cert?.subjectaltname
     return `the certificate of ${host} is for ${names ?? 'another name'}: use a name of the certificate in --api`

@@ -44,7 +44,7 @@ interface Line {
 function readLine(program: Command, words: readonly string[]): Line {
   const line: Line = { command: program, operands: 0, pending: undefined }
   for (const word of words[0] === 'help' ? words.slice(1) : words) {
-    const verb = line.command.commands.find((one) => one.name() === word)
+    const verb = line.command.commands.find((command) => command.name() === word)
     if (line.pending !== undefined) line.pending = undefined
     else if (word.startsWith('-')) {
       const option = optionOf(line.command, word)

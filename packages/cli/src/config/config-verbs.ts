@@ -1,12 +1,12 @@
 import { join } from 'node:path'
 import type { ConfigBody } from '@windrose/api'
-import { FLEET_FILE, layOut, textsOf } from '@windrose/provisioning'
+import { FLEET_FILE, layOut, revisionTexts } from '@windrose/provisioning'
 import { print, printJson, printNote, userName } from '@windrose/terminal'
 import { formatCount } from '@windrose/text'
 import { clientOf } from '../client/api-options.ts'
 import { chooseTeam } from '../client/choose-team.ts'
 import { WHAT_IF_TIMEOUT_MS } from '../client/waits.ts'
-import { rolloutTitle } from '../rollouts/rollout-lines.ts'
+import { formatRolloutTitle } from '../rollouts/rollout-lines.ts'
 import type { CONFIG_DISMISS, CONFIG_PULL, CONFIG_SHOW } from '../verbs/change.ts'
 import type { InputOf } from '../verbs/define-verb.ts'
 import { planPull, planTeamPull } from './plan-pull.ts'
@@ -17,7 +17,9 @@ export async function showConfig(input: InputOf<typeof CONFIG_SHOW>): Promise<vo
   const { body, team } = await askConfig(input)
   if (input.json) return printJson(body)
   const laidOut = team === undefined ? layOut(body) : undefined
-  const texts = laidOut ? [[FLEET_FILE, laidOut.main] as const, ...laidOut.others] : Object.entries(textsOf(body).files)
+  const texts = laidOut
+    ? [[FLEET_FILE, laidOut.main] as const, ...laidOut.others]
+    : Object.entries(revisionTexts(body).files)
   print(`# ${describeSource(body, { ...input, team })}`)
   for (const [name, text] of texts) {
     print(`\n# ==> ${name} <==\n${text.replaceAll('\r\n', '\n').trimEnd()}`)
@@ -28,7 +30,8 @@ export async function showConfig(input: InputOf<typeof CONFIG_SHOW>): Promise<vo
 export async function pullConfig(input: InputOf<typeof CONFIG_PULL>): Promise<void> {
   const { dir } = input
   const { body, team } = await askConfig(input)
-  const plan = team === undefined ? planPull(dir, layOut(body), body) : planTeamPull(dir, team, textsOf(body).files)
+  const plan =
+    team === undefined ? planPull(dir, layOut(body), body) : planTeamPull(dir, team, revisionTexts(body).files)
   const { server, rollout, content } = body
   const backup = writePull(dir, plan, { server, team, rollout: rollout && { ...rollout, content }, isPulled: true })
   const inDir = (name: string): string => join(dir, name)
@@ -56,7 +59,7 @@ export async function dismissRollout(input: InputOf<typeof CONFIG_DISMISS>): Pro
     author: userName(),
   })
   if (input.json) printJson(rollout)
-  else print(`dismissed ${rolloutTitle(rollout)}`)
+  else print(`dismissed ${formatRolloutTitle(rollout)}`)
 }
 
 async function askConfig(
@@ -74,10 +77,10 @@ function describeSource(
   { server, rollout, content }: ConfigBody,
   asked: { readonly team: string | undefined; readonly rollout?: string },
 ): string {
-  if (asked.rollout !== undefined && rollout !== null) return `the files of ${rolloutTitle(rollout)}`
+  if (asked.rollout !== undefined && rollout !== null) return `the files of ${formatRolloutTitle(rollout)}`
   if (asked.team !== undefined && content === null) return `team ${asked.team} has applied no files`
   const own = `the local configuration of server ${server}`
   if (rollout === null) return `in force: ${content === null ? own : `the revision that server ${server} has saved`}`
   const from = rollout.origin === undefined ? '' : `, from ${rollout.origin}`
-  return `in force since ${rollout.endedAt ?? rollout.startedAt}: ${content === null ? `${own}, after ` : ''}${rolloutTitle(rollout)}${from}`
+  return `in force since ${rollout.endedAt ?? rollout.startedAt}: ${content === null ? `${own}, after ` : ''}${formatRolloutTitle(rollout)}${from}`
 }

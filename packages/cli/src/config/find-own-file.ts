@@ -26,9 +26,9 @@ export function findServerOf(file: string, asked?: ServerPaths): LocalServer | u
     const names = [basename(own), basename(outlineFile(own)?.fleetFile ?? own)]
     return names.includes(basename(file)) ? { since, isCopy: names[0] !== names[1] } : undefined
   }
-  const beside = [file, MAIN_FILE, asked?.file ?? file].map((one) => join(dirname(file), basename(one)))
+  const beside = [file, MAIN_FILE, asked?.file ?? file].map((name) => join(dirname(file), basename(name)))
   const stateDirs = [
-    ...[...new Set(beside)].map((one) => outlineFile(one)?.stateDir),
+    ...[...new Set(beside)].map((candidate) => outlineFile(candidate)?.stateDir),
     process.env['WINDROSE_STATE_DIR'] ?? defaultStateDir(),
     asked?.stateDir,
   ]

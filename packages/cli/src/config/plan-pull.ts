@@ -15,7 +15,7 @@ import {
   type TeamTexts,
 } from '@windrose/config'
 import { BASE_FILES, FLEET_FILE, withPulledHeader } from '@windrose/provisioning'
-import { readText, reasonOf } from '@windrose/system'
+import { describeFileError, readText } from '@windrose/system'
 import { CommandFailure } from '@windrose/terminal'
 
 /** What a pull does to a folder. Paths are relative to it. */
@@ -41,7 +41,7 @@ export function planPull(dir: string, revision: LaidOutRevision, from: Pick<Conf
   try {
     return plan(dir, revision, from)
   } catch (error) {
-    throw error instanceof CommandFailure ? error : refusal(`cannot read ${dir}: ${reasonOf(error)}`)
+    throw error instanceof CommandFailure ? error : refusal(`cannot read ${dir}: ${describeFileError(error)}`)
   }
 }
 
@@ -102,7 +102,7 @@ export function planTeamPull(dir: string, team: string, texts: TeamTexts): PullP
   if (Object.hasOwn(others, main)) throw refusal(`the team uses the name ${main} for another file`)
   try {
     const wanted = [...Object.entries(others), [main, text] as const]
-    for (const name of [...wanted.map(([one]) => one), PULLED_LIST, ...BASE_FILES]) refuseLinks(dir, name)
+    for (const name of [...wanted.map(([path]) => path), PULLED_LIST, ...BASE_FILES]) refuseLinks(dir, name)
     const pulled = readPulledList(join(dir, PULLED_LIST))
     const packed = packTeam(join(dir, main))
     const local = ('files' in packed && storeTeamTexts(team, packed.files, [])) || {}
@@ -116,7 +116,7 @@ export function planTeamPull(dir: string, team: string, texts: TeamTexts): PullP
     for (const [name, octets] of writes) pulled.set(name, hashOf(octets))
     return { main, writes, removals: [], saves, folders: [], pulled: Object.fromEntries(pulled) }
   } catch (error) {
-    throw error instanceof CommandFailure ? error : refusal(`cannot read ${dir}: ${reasonOf(error)}`)
+    throw error instanceof CommandFailure ? error : refusal(`cannot read ${dir}: ${describeFileError(error)}`)
   }
 }
 

@@ -55,7 +55,7 @@ export function writePull(
 
 /** A server must still be able to read the files that root pulls into its folder. The first of `models` that exists counts. */
 function keepAccess(file: string, models: readonly string[]): void {
-  const model = models.map((path) => statSync(path, { throwIfNoEntry: false })).find((one) => one !== undefined)
+  const model = models.map((path) => statSync(path, { throwIfNoEntry: false })).find((stats) => stats !== undefined)
   if (model === undefined) return
   chmodSync(file, model.mode & 0o777)
   if (process.getuid?.() === 0) chownSync(file, model.uid, model.gid)

@@ -17,7 +17,7 @@ export function planOrigins({ checks }: Configuration): OriginPlan[] {
 }
 
 /** The running origins of the demo. */
-export class Origins {
+export class DemoOrigins {
   readonly #plans: readonly OriginPlan[]
   readonly #running = new Map<OriginPlan, ChildProcess>()
 

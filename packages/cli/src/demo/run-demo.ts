@@ -12,7 +12,7 @@ import type { InputOf } from '../verbs/define-verb.ts'
 import type { DEMO } from '../verbs/start.ts'
 import { chooseStateDir, demoFile, readDownSites, writeDownSites } from './demo-files.ts'
 import { startDemoTraffic } from './demo-traffic.ts'
-import { Origins, planOrigins } from './origins.ts'
+import { DemoOrigins, planOrigins } from './origins.ts'
 
 /**
  * `windrose demo`: runs the origins of four data centres on ports of 127.0.0.1, and a real server that probes them and steers
@@ -24,7 +24,7 @@ export async function runDemo({ dashboard }: InputOf<typeof DEMO>): Promise<void
   const { configuration } = await readConfiguration(file)
   if (configuration === undefined) throw new CommandFailure('the demo configuration is damaged')
   const { stateDir } = configuration
-  const origins = new Origins(planOrigins(configuration))
+  const origins = new DemoOrigins(planOrigins(configuration))
   process.on('exit', () => origins.stop())
   // The origins come first, so that a second demo ends before it touches the state of the running one.
   await origins.follow(new Set())
@@ -49,7 +49,7 @@ Accept its certificate, and sign in with the token ${token}`
 }
 
 /** Carries out `demo kill` and `demo heal`. It does not keep the process alive. */
-async function followDownSites(origins: Origins, stateDir: string): Promise<never> {
+async function followDownSites(origins: DemoOrigins, stateDir: string): Promise<never> {
   for (;;) {
     await sleep(FOLLOW_MS, undefined, { ref: false })
     const down = readDownSites(stateDir)

@@ -1,6 +1,6 @@
 import { TestClock } from '../../../system/src/testing/test-clock.ts'
-import { failureOf, NotConnected } from '../client/request-failures.ts'
-import { begin, deploy } from './deploy-steps.ts'
+import { NotConnected, responseFailure } from '../client/request-failures.ts'
+import { beginDeploySteps, runDeploySteps } from './deploy-steps.ts'
 
 const REQUEST = { target: 'web/fra', reason: 'release', refuseOverload: true }
 
@@ -8,7 +8,11 @@ const REQUEST = { target: 'web/fra', reason: 'release', refuseOverload: true }
  * Runs a command of 20 s. With several `names`, the servers share no store. `differ` gets each request as `SERVER STEP` with its second and input, and
  * may throw, or return fields of the response.
  */
-async function play(names, differ = () => ({}), { steps = deploy, tokenMs = Infinity, request = REQUEST } = {}) {
+async function play(
+  names,
+  differ = () => ({}),
+  { steps = runDeploySteps, tokenMs = Infinity, request = REQUEST } = {},
+) {
   const clock = new TestClock()
   const done = []
   const notes = []
@@ -24,7 +28,7 @@ async function play(names, differ = () => ({}), { steps = deploy, tokenMs = Infi
       if (step === 'renew') renewals.push(input.isLast)
       const lists = 'warnings staying sick unproven excused silentSeconds cleared unconfirmed'
         .split(' ')
-        .map((one) => [one, []])
+        .map((word) => [word, []])
       return {
         ...Object.fromEntries(lists),
         ...{ isAlone: names.length > 1, isInForce: true, ttlSeconds: 3, retreats: 0, checkSeconds: 1 },
@@ -66,11 +70,11 @@ test.each([
   ['a third one returns', surveying('handing_out', 2), WITHDRAWN, /^.*refused: .* answers of ns3/],
   ['there is a secondary', surveying('secondary'), DEPLOYED, /^done.*warning: ns3 still hands out/s],
   ['an address is silent', surveying('silent'), DEPLOYED, /^done.*warning: ns3 does not answer/s],
-  ['the second refuses', throwing(/^b/, failureOf(409, 'no')), 'a deploys, a clear', /^no/],
+  ['the second refuses', throwing(/^b/, responseFailure(409, 'no')), 'a deploys, a clear', /^no/],
   ['the second is gone', throwing(/^b/, new NotConnected('no server')), 'a deploys, command, a clear', /has no drain/],
   [
     'the second sees a fault',
-    (one) => one === 'b check' && { sick: ['x'] },
+    (call) => call === 'b check' && { sick: ['x'] },
     'a deploys, b deploys, command',
     /end id-a --api a.*end id-b --api b/s,
   ],
@@ -97,7 +101,7 @@ test('a deploy fails if a server that is known to run has not ended the drain', 
 })
 
 test('"deploy begin" drains one server, only warns of the others, and renews nothing', async () => {
-  expect(await play(['a', 'b'], surveying('handing_out'), { steps: begin })).toEqual({
+  expect(await play(['a', 'b'], surveying('handing_out'), { steps: beginDeploySteps })).toEqual({
     end: 'done',
     done: 'a deploys',
     notes: expect.stringContaining('warning: ns3 shares no store'),
@@ -111,7 +115,7 @@ test('a deploy renews its drain until it ends, and says when its token is about 
 
 test('a deploy goes on if it cannot renew its drain, and says so', async () => {
   const notes = expect.stringContaining('cannot renew the drain id-a')
-  expect(await play(['a'], throwing(/renew/, failureOf(503)))).toMatchObject({ end: 'done', notes })
+  expect(await play(['a'], throwing(/renew/, responseFailure(503)))).toMatchObject({ end: 'done', notes })
 })
 
 /** The second in which the deploy begins to check its target. Without a linger, that is after 5 s of caches and 20 s of the command. */
@@ -134,12 +138,12 @@ test('a deploy runs its command after the longest linger of its servers, which d
 test('"deploy begin" waits for the linger too', async () => {
   const looks = []
   const differ = (request, seconds) => (request.endsWith('{id}') ? looks.push(seconds) : { lingerSeconds: 40 })
-  const { notes } = await play(['a'], differ, { steps: begin })
+  const { notes } = await play(['a'], differ, { steps: beginDeploySteps })
   expect(looks.at(-1)).toBeGreaterThanOrEqual(45)
   expect(notes).toContain('waiting about 3 s for cached answers to expire, and 40 s more')
 })
 
 test('a token that expires is reported while the command runs, and then with the way to finish', async () => {
-  const { end, notes } = await play(['a'], throwing(/./, failureOf(401, 'expired'), 10))
+  const { end, notes } = await play(['a'], throwing(/./, responseFailure(401, 'expired'), 10))
   expect([end, notes]).toEqual(['expired', expect.stringMatching(/goes on: expired\n.*new token, .*deploy end id-a$/)])
 })

@@ -2,24 +2,24 @@ import type { Input, OverrideMadeBody, OverridesClearedBody } from '@windrose/ap
 import { type Cancel, maxOf } from '@windrose/system'
 import { CommandFailure, progress } from '@windrose/terminal'
 import { Forbidden, NotConnected, NotFound, ResponseLost, Unauthorized } from '../client/request-failures.ts'
-import { awaitCaches, awaitHealth, type Healthy } from '../overrides/follow-drain.ts'
+import { awaitCaches, awaitHealth, type HealthyTarget } from '../overrides/follow-drain.ts'
 import { hasOutsiders, refuseUndrained, warnOfUndrained } from '../overrides/other-servers.ts'
 import { awaitRunning } from '../pipeline/confirmations.ts'
 import type { DeployClient, DrainHandle, Pipeline } from '../pipeline/pipeline.ts'
 import { formatTimeHere } from '../times.ts'
 import { keepRenewing } from './renew-drain.ts'
-import type { Running } from './run-command.ts'
+import type { RunningCommand } from './run-command.ts'
 
 /* A deploy that fails before its command has begun ends its drains. After that the target may be broken, so they stay. */
 
 type Request = Input<'POST /api/v1/deploys'>
-type Ended = OverridesClearedBody & Pick<Healthy, 'excused'>
+type Ended = OverridesClearedBody & Pick<HealthyTarget, 'excused'>
 
 /** All steps of a deploy, around its command. Throws a CommandFailure. */
-export async function deploy(
+export async function runDeploySteps(
   pipeline: Pipeline,
   request: Request,
-  command: { readonly name: string; readonly start: () => Promise<Running> },
+  command: { readonly name: string; readonly start: () => Promise<RunningCommand> },
   timeoutMs: number,
 ): Promise<OverrideMadeBody & Pick<Ended, 'cleared' | 'excused'>> {
   const made = await drain(pipeline, pipeline.client, request)
@@ -42,7 +42,7 @@ export async function deploy(
       const { target } = made.override
       const refusal = `the deploy of ${target} is refused`
       if (hasOutsiders(made)) await refuseUndrained(pipeline, drains[0]!, target, refusal)
-      const lingerSeconds = maxOf(bodies.map((one) => one.lingerSeconds ?? 0))
+      const lingerSeconds = maxOf(bodies.map((body) => body.lingerSeconds ?? 0))
       await awaitCaches(pipeline, drains, maxOf(bodies.map(({ ttlSeconds }) => ttlSeconds)), lingerSeconds)
       // A server that was silent may have returned meanwhile.
       if (made.isAlone) await refuseUndrained({ ...pipeline, note: () => undefined }, drains[0]!, target, refusal)
@@ -50,14 +50,14 @@ export async function deploy(
       return command.start()
     })
     const { cleared, excused, warnings } = await finish(pipeline, drains, timeoutMs, ended)
-    return { ...made, cleared, excused, warnings: [...bodies.flatMap((one) => one.warnings), ...warnings] }
+    return { ...made, cleared, excused, warnings: [...bodies.flatMap((body) => body.warnings), ...warnings] }
   } finally {
     for (const cancel of renewals) cancel()
   }
 }
 
 /** The steps before the command, on one server or fleet. Throws a CommandFailure. */
-export async function begin(pipeline: Pipeline, request: Request): Promise<OverrideMadeBody> {
+export async function beginDeploySteps(pipeline: Pipeline, request: Request): Promise<OverrideMadeBody> {
   const made = await drain(pipeline, pipeline.client, request)
   if (request.dryRun) return made
   const { id, target } = made.override
@@ -71,7 +71,7 @@ export async function begin(pipeline: Pipeline, request: Request): Promise<Overr
 }
 
 /** The steps after the command. Throws a CommandFailure. */
-export function end(pipeline: Pipeline, id: string, timeoutMs: number): Promise<Ended> {
+export function endDeploySteps(pipeline: Pipeline, id: string, timeoutMs: number): Promise<Ended> {
   return finish(pipeline, [{ id, client: pipeline.client }], timeoutMs)
 }
 
@@ -105,13 +105,13 @@ async function orWithdraw<T>(pipeline: Pipeline, drains: readonly DrainHandle[],
   try {
     return await work()
   } catch (error) {
-    for (const one of drains) {
-      const outcome = await clear(pipeline, one).then(
+    for (const handle of drains) {
+      const outcome = await clear(pipeline, handle).then(
         () => 'its drain has ended',
         (failure) =>
           failure instanceof NotFound
             ? 'its drain had ended'
-            : `its drain is still in force; end it with: windrose override clear ${argumentsFor(one)}`,
+            : `its drain is still in force; end it with: windrose override clear ${argumentsFor(handle)}`,
       )
       pipeline.note(`the deploy has not begun, and ${outcome}`)
     }
@@ -130,24 +130,25 @@ async function finish(
     await command
     const healthy = await awaitHealth(pipeline, drains, timeoutMs)
     for (const text of healthy.excused) pipeline.note(`excused: ${text}`)
-    for (const one of drains) ends.push(await giveBack(pipeline, one, healthy))
+    for (const handle of drains) ends.push(await giveBack(pipeline, handle, healthy))
     await refuseKept(pipeline, drains[0]!, ends[0]!)
-    const cleared = ends.flatMap((one) => one.cleared)
-    const warnings = ends.flatMap((one) => one.warnings)
+    const cleared = ends.flatMap((ended) => ended.cleared)
+    const warnings = ends.flatMap((ended) => ended.warnings)
     return { ...ends[0]!, cleared, warnings, excused: healthy.excused }
   } catch (error) {
     const isAboutId = error instanceof NotFound || error instanceof Forbidden
     if (!isAboutId || drains.length > 1)
-      for (const one of drains.slice(ends.length)) await adviseOn(pipeline, one, error)
+      for (const handle of drains.slice(ends.length)) await adviseOn(pipeline, handle, error)
     throw error
   }
 }
 
-async function giveBack(pipeline: Pipeline, own: DrainHandle, healthy: Healthy): Promise<OverridesClearedBody> {
+async function giveBack(pipeline: Pipeline, own: DrainHandle, healthy: HealthyTarget): Promise<OverridesClearedBody> {
   const { note } = pipeline
   const { id, client } = own
   const { cleared: earlier } = await client.call('POST /api/v1/deploys/{id}/take-over', { id }, { ignoresCtrlC: true })
-  for (const one of earlier) note(`ended the abandoned drain ${one.id} (${one.author}: ${one.reason})`)
+  for (const abandoned of earlier)
+    note(`ended the abandoned drain ${abandoned.id} (${abandoned.author}: ${abandoned.reason})`)
   const ended = await clear(pipeline, own)
   for (const warning of ended.warnings) note(`warning: ${warning}`)
   note(`${healthy.summary}, and the drain ${id} has ended`)

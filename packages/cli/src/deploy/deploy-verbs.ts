@@ -1,13 +1,13 @@
 import { CommandFailure, ExitCode, interruptible, print, printJson } from '@windrose/terminal'
 import { clientOf } from '../client/api-options.ts'
-import { readRequest } from '../overrides/override-verbs.ts'
+import { readOverrideRequest } from '../overrides/override-verbs.ts'
 import type { Pipeline } from '../pipeline/pipeline.ts'
 import { realPipeline } from '../pipeline/real-pipeline.ts'
 import { readDurationOption } from '../times.ts'
 import type { DEPLOY_BEGIN, DEPLOY_END, DRAIN } from '../verbs/change.ts'
 import type { InputOf } from '../verbs/define-verb.ts'
-import { begin, deploy, end } from './deploy-steps.ts'
-import { refuseMissing, startCommand } from './run-command.ts'
+import { beginDeploySteps, endDeploySteps, runDeploySteps } from './deploy-steps.ts'
+import { refuseMissing, startDeployCommand } from './run-command.ts'
 
 /* The steps are reported on standard error, because standard output belongs to the command, or has the id. */
 
@@ -15,7 +15,7 @@ import { refuseMissing, startCommand } from './run-command.ts'
 export function runDeploy(input: InputOf<typeof DRAIN>): Promise<void> {
   const { command, json = false } = input
   const [name = ''] = command
-  const option = (['share', 'from'] as const).find((one) => input[one] !== undefined)
+  const option = (['share', 'from'] as const).find((optionName) => input[optionName] !== undefined)
   if (option !== undefined)
     throw new CommandFailure(`a deploy moves all clients, and begins now: remove --${option}`, ExitCode.usage)
   if (name === '') throw new CommandFailure('the command after "--" is empty', ExitCode.usage)
@@ -25,8 +25,8 @@ export function runDeploy(input: InputOf<typeof DRAIN>): Promise<void> {
   if (input.dryRun) return beginDeploy(input)
   refuseMissing(name)
   return inPipeline(input, async (pipeline) => {
-    const start = (): ReturnType<typeof startCommand> => startCommand(command, json, pipeline.signal)
-    const outcome = await deploy(pipeline, request, { name, start }, timeoutMs)
+    const start = (): ReturnType<typeof startDeployCommand> => startDeployCommand(command, json, pipeline.signal)
+    const outcome = await runDeploySteps(pipeline, request, { name, start }, timeoutMs)
     if (json) printJson(outcome)
   })
 }
@@ -34,7 +34,7 @@ export function runDeploy(input: InputOf<typeof DRAIN>): Promise<void> {
 /** `windrose deploy begin`. */
 export function beginDeploy(input: InputOf<typeof DEPLOY_BEGIN>): Promise<void> {
   return inPipeline(input, async (pipeline) => {
-    const made = await begin(pipeline, readDeploy(input))
+    const made = await beginDeploySteps(pipeline, readDeploy(input))
     const { id, target } = made.override
     if (input.json) printJson(made)
     else print(input.dryRun ? `a deploy of ${target} could begin now` : id)
@@ -47,13 +47,13 @@ export function endDeploy(input: InputOf<typeof DEPLOY_END>): Promise<void> {
   if (input.id === '')
     throw new CommandFailure('the id is empty: "windrose deploy begin" prints it if it succeeds', ExitCode.usage)
   return inPipeline(input, async (pipeline) => {
-    const outcome = await end(pipeline, input.id, timeoutMs)
+    const outcome = await endDeploySteps(pipeline, input.id, timeoutMs)
     if (input.json) printJson(outcome)
   })
 }
 
-function readDeploy(input: InputOf<typeof DEPLOY_BEGIN>): ReturnType<typeof readRequest> {
-  return { ...readRequest(input), ...(!input.allowOverload && { refuseOverload: true }) }
+function readDeploy(input: InputOf<typeof DEPLOY_BEGIN>): ReturnType<typeof readOverrideRequest> {
+  return { ...readOverrideRequest(input), ...(!input.allowOverload && { refuseOverload: true }) }
 }
 
 function readTimeout({ timeout = '5m' }: { readonly timeout?: string }): number {

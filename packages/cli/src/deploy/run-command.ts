@@ -5,7 +5,7 @@ import { delimiter, join } from 'node:path'
 import { CommandFailure, endProgress, Interrupted, surroundings } from '@windrose/terminal'
 
 /** A command that has begun. */
-export interface Running {
+export interface RunningCommand {
   /** Rejects with a CommandFailure if the command fails, or with the reason of the signal. */
   readonly ended: Promise<void>
 }
@@ -31,11 +31,11 @@ function cannotRun(file: string, code: string | undefined): CommandFailure {
 }
 
 /** Starts a command without a shell. With `isJson`, its output goes to standard error. Throws a CommandFailure if it cannot start. */
-export async function startCommand(
+export async function startDeployCommand(
   [file = '', ...args]: readonly string[],
   isJson: boolean,
   signal: AbortSignal,
-): Promise<Running> {
+): Promise<RunningCommand> {
   signal.throwIfAborted()
   endProgress()
   const child = spawn(file, args, { stdio: [0, isJson ? 2 : 1, 2] })

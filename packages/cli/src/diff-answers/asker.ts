@@ -1,8 +1,8 @@
 import type { Message } from '@windrose/dns'
-import { type Ask, askServer, NoResponse, type ServerAddress } from '@windrose/dns-client'
+import { askServer, NoResponse, type ServerAddress, type ServerQuery } from '@windrose/dns-client'
 
 /** A question that is sent to both servers. */
-export type AskedQuery = Pick<Ask, 'qname' | 'qtype' | 'client'>
+export type AskedQuery = Pick<ServerQuery, 'qname' | 'qtype' | 'client'>
 
 /** Limits for the questions to a server. */
 interface AskManner {

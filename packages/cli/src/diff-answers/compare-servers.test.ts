@@ -1,8 +1,8 @@
 import { Rcode, Rtype, readName } from '@windrose/dns'
 import { seededRandom } from '../../../../test/support/mutations.ts'
 import { DIFF_ANSWERS } from '../verbs/inspect.ts'
-import { compareServers } from './compare-servers.ts'
-import { diffText } from './diff-text.ts'
+import { compareAnswers } from './compare-servers.ts'
+import { formatDiff } from './diff-text.ts'
 
 const QUERY = { qname: readName('www.example.'), qtype: Rtype.A }
 const LOST = undefined
@@ -28,7 +28,7 @@ function weighted(weights, seed) {
 
 function compare(server, against, { queries = 1, asks = DIFF_ANSWERS.options['--asks <count>'].default } = {}) {
   const manner = { concurrency: 1, rate: Number.POSITIVE_INFINITY, asks, ignored: new Set(), examples: 1 }
-  return compareServers(Array(queries).fill(QUERY), { server, against }, manner)
+  return compareAnswers(Array(queries).fill(QUERY), { server, against }, manner)
 }
 
 test.each([
@@ -120,5 +120,5 @@ test.each([
 ])('the loss of %s is reported as a loss, and not as different answers', async (_, ours, theirs, row) => {
   const report = await compare(inTurn(...ours), inTurn(...theirs))
   expect(report.byKind).toEqual({ ...NO_DIFFERENCE, lost: 1 })
-  expect(diffText(report, new Set())).toMatch(row)
+  expect(formatDiff(report, new Set())).toMatch(row)
 })

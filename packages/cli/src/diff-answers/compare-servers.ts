@@ -4,7 +4,7 @@ import { formatPrefix } from '@windrose/ip'
 import { progress } from '@windrose/terminal'
 import type { AskedQuery, Asker } from './asker.ts'
 import { type DifferenceKind, differencesOf, isUndecided } from './differences.ts'
-import { SeenAnswers, summarise } from './seen-answers.ts'
+import { SeenAnswers, summariseAnswer } from './seen-answers.ts'
 
 /** Limits for the comparison of two servers. */
 interface CompareManner {
@@ -52,7 +52,7 @@ export interface DiffReport {
 }
 
 /** Sends the same questions to two servers and compares the answers. Repeats a question while its answers may differ by chance. */
-export async function compareServers(
+export async function compareAnswers(
   queries: readonly AskedQuery[],
   { server, against }: { server: Asker; against: Asker },
   manner: CompareManner,
@@ -70,8 +70,8 @@ export async function compareServers(
     do {
       await pacer.wait()
       const [our, their] = await Promise.all([server.ask(query), against.ask(query)])
-      ours.add(our && summarise(our, query))
-      theirs.add(their && summarise(their, query))
+      ours.add(our && summariseAnswer(our, query))
+      theirs.add(their && summariseAnswer(their, query))
       asked += 2
     } while (isUndecided(ours, theirs, manner.asks))
     addTtls(ttls, query, ours, theirs)

@@ -7,8 +7,8 @@ import type { InputOf } from '../verbs/define-verb.ts'
 import type { DIFF_ANSWERS } from '../verbs/inspect.ts'
 import { noteSampled, readQueries } from '../what-if/read-queries.ts'
 import { type AskedQuery, Asker } from './asker.ts'
-import { compareServers } from './compare-servers.ts'
-import { diffText } from './diff-text.ts'
+import { compareAnswers } from './compare-servers.ts'
+import { formatDiff } from './diff-text.ts'
 import type { DifferenceKind } from './differences.ts'
 
 /** Compares the answers of two servers. Returns the exit code: 0 equal, 1 different, 3 a server cannot be reached. */
@@ -21,9 +21,9 @@ export async function diffAnswers(input: InputOf<typeof DIFF_ANSWERS>): Promise<
   await refuseSilent(server, input.candidate, queries[0]!)
   await refuseSilent(against, input.current, queries[0]!)
   const ignored = new Set<DifferenceKind>(input.ignore)
-  const report = await compareServers(queries, { server, against }, { ...input, ignored })
+  const report = await compareAnswers(queries, { server, against }, { ...input, ignored })
   if (input.json) printJson(report)
-  else print(diffText(report, ignored))
+  else print(formatDiff(report, ignored))
   const isDifferent = report.different > 0 || (report.byKind.ttl > 0 && !ignored.has('ttl'))
   return isDifferent ? ExitCode.refused : ExitCode.done
 }

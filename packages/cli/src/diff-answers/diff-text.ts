@@ -1,4 +1,4 @@
-import { table } from '@windrose/terminal'
+import { formatColumns } from '@windrose/terminal'
 import type { AnswerDifference, DiffReport, SideReport } from './compare-servers.ts'
 import type { DifferenceKind } from './differences.ts'
 
@@ -11,7 +11,7 @@ const MEANINGS: Readonly<Record<DifferenceKind, string>> = {
 }
 
 /** Formats a report for people. */
-export function diffText(report: DiffReport, ignored: ReadonlySet<DifferenceKind>): string {
+export function formatDiff(report: DiffReport, ignored: ReadonlySet<DifferenceKind>): string {
   const { queries, equal, different, asked, byKind, examples } = report
   const lines = [`${queries} queries: ${equal} identical, ${different} different (${asked} packets)`]
   for (const [kind, meaning] of Object.entries(MEANINGS) as [DifferenceKind, string][]) {
@@ -25,7 +25,7 @@ export function diffText(report: DiffReport, ignored: ReadonlySet<DifferenceKind
       side(example, example.against),
       side(example, example.server),
     ])
-    if (rows.length > 0) lines.push(table(['NAME', 'TYPE', 'CLIENT', 'CURRENT', 'CANDIDATE'], rows))
+    if (rows.length > 0) lines.push(formatColumns(['NAME', 'TYPE', 'CLIENT', 'CURRENT', 'CANDIDATE'], rows))
   }
   return lines.join('\n')
 }

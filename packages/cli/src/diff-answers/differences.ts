@@ -18,25 +18,24 @@ const NEEDED_SHARE = 0.075
 const SAMPLE = 40
 
 /** The differences on one question, which could be asked up to `asks` times. TTLs are compared by name over all clients. */
-export function differencesOf(one: SeenAnswers, other: SeenAnswers, asks: number): DifferenceKind[] {
-  if (one.isLost || other.isLost) return ['lost']
+export function differencesOf(a: SeenAnswers, b: SeenAnswers, asks: number): DifferenceKind[] {
+  if (a.isLost || b.isLost) return ['lost']
   const needed = neededCount(asks)
   const kinds: DifferenceKind[] = []
-  if (mostOneSided(one.rcodes, other.rcodes) >= needed) kinds.push('rcode')
+  if (mostOneSided(a.rcodes, b.rcodes) >= needed) kinds.push('rcode')
   // In large pools every record is rare, but equal pools overlap as soon as records repeat.
-  const isOtherPool = one.repeats + other.repeats >= SURE && areDisjoint(one, other)
-  if (isOtherPool || mostOneSided(one.records, other.records) >= needed) kinds.push('answers')
-  const isSameScope =
-    one.scopes.size === other.scopes.size && one.scopes.values().every((scope) => other.scopes.has(scope))
+  const isOtherPool = a.repeats + b.repeats >= SURE && areDisjoint(a, b)
+  if (isOtherPool || mostOneSided(a.records, b.records) >= needed) kinds.push('answers')
+  const isSameScope = a.scopes.size === b.scopes.size && a.scopes.values().every((scope) => b.scopes.has(scope))
   if (!isSameScope) kinds.push('scope')
   return kinds
 }
 
 /** Whether the answers so far disagree, and the rest of `asks` tries is likely to show whether that is chance. */
-export function isUndecided(one: SeenAnswers, other: SeenAnswers, asks: number): boolean {
-  const count = Math.max(mostOneSided(one.rcodes, other.rcodes), mostOneSided(one.records, other.records))
-  if (count === 0 || one.asked >= asks || differencesOf(one, other, asks).some((kind) => kind !== 'scope')) return false
-  return one.asked < SAMPLE || count / one.asked >= neededCount(asks) / asks || areDisjoint(one, other)
+export function isUndecided(a: SeenAnswers, b: SeenAnswers, asks: number): boolean {
+  const count = Math.max(mostOneSided(a.rcodes, b.rcodes), mostOneSided(a.records, b.records))
+  if (count === 0 || a.asked >= asks || differencesOf(a, b, asks).some((kind) => kind !== 'scope')) return false
+  return a.asked < SAMPLE || count / a.asked >= neededCount(asks) / asks || areDisjoint(a, b)
 }
 
 /** How often one server must give a record or response code that the other never gives. */
@@ -45,13 +44,13 @@ function neededCount(asks: number): number {
 }
 
 /** The highest count among the keys that only one of the two has; 0 if they have the same keys. */
-function mostOneSided(one: ReadonlyMap<string, number>, other: ReadonlyMap<string, number>): number {
+function mostOneSided(a: ReadonlyMap<string, number>, b: ReadonlyMap<string, number>): number {
   let most = 0
-  for (const [key, times] of one) if (times > most && !other.has(key)) most = times
-  for (const [key, times] of other) if (times > most && !one.has(key)) most = times
+  for (const [key, times] of a) if (times > most && !b.has(key)) most = times
+  for (const [key, times] of b) if (times > most && !a.has(key)) most = times
   return most
 }
 
-function areDisjoint(one: SeenAnswers, other: SeenAnswers): boolean {
-  return !one.records.keys().some((record) => other.records.has(record))
+function areDisjoint(a: SeenAnswers, b: SeenAnswers): boolean {
+  return !a.records.keys().some((record) => b.records.has(record))
 }

@@ -53,7 +53,7 @@ interface AnswerSummary {
 }
 
 /** The part of a response that is compared. */
-export function summarise(message: Message, { qname, qtype }: { qname: Name; qtype: number }): AnswerSummary {
+export function summariseAnswer(message: Message, { qname, qtype }: { qname: Name; qtype: number }): AnswerSummary {
   const own = message.answers.filter(
     ({ owner, rtype }) => equalNames(owner, qname) && (rtype === qtype || rtype === Rtype.CNAME),
   )

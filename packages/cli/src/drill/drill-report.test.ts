@@ -1,5 +1,5 @@
-import { beginReport, observe } from './drill-report.ts'
-import { reportMarkdown } from './report-markdown.ts'
+import { beginReport, observeDrill } from './drill-report.ts'
+import { formatDrillMarkdown } from './report-markdown.ts'
 
 const at = (seconds: number) => new Date(seconds * 1000).toISOString()
 const BEGUN = beginReport('fra', {
@@ -34,24 +34,24 @@ test('the report counts from the last answer with the site, and adds the TTL', (
     sample(3, 0, 80),
     sample(20, 0, 10),
   ]
-  const early = samples.reduce(observe, BEGUN)
+  const early = samples.reduce(observeDrill, BEGUN)
   expect(early).toMatchObject({
     inForceSeconds: 1,
     answersStoppedSeconds: 3,
     loadLeftSeconds: 20,
     trafficLeftSeconds: null,
   })
-  expect(observe(early, sample(40, 0, 1))).toMatchObject({
+  expect(observeDrill(early, sample(40, 0, 1))).toMatchObject({
     trafficLeftSeconds: 33,
     observed: [{ peakLoad: 110, lastLoad: 1 }],
   })
 })
 
 test('without capacities the report states that answers were not measured', () => {
-  const report = [sample(1, null, null), sample(40, null, null)].reduce(observe, BEGUN)
-  expect(reportMarkdown(report)).toMatch(/not measured.*\n.*cached answer expired: after 31 s/)
+  const report = [sample(1, null, null), sample(40, null, null)].reduce(observeDrill, BEGUN)
+  expect(formatDrillMarkdown(report)).toMatch(/not measured.*\n.*cached answer expired: after 31 s/)
 })
 
 test('a reason does not become markup', () => {
-  expect(reportMarkdown(BEGUN)).toContain('\\<b\\>\\[x\\](y)')
+  expect(formatDrillMarkdown(BEGUN)).toContain('\\<b\\>\\[x\\](y)')
 })

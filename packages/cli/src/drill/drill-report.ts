@@ -39,22 +39,22 @@ export function beginReport(site: string, made: DrillMadeBody): DrillReport {
 }
 
 /** Adds one observation of the drill. */
-export function observe(report: DrillReport, { now, end, servers, sites }: DrillBody): DrillReport {
+export function observeDrill(report: DrillReport, { now, end, servers, sites }: DrillBody): DrillReport {
   // The loads after the end are no longer those of the drill.
   if (end !== null) return { ...report, end, outcome: end.clearedBy === null ? 'completed' : 'ended early' }
   const { site, override, predicted } = report
   const seconds = Math.round((Date.parse(now) - Date.parse(override!.startsAt)) / 100) / 10
   const since = (holds: boolean, known: number | null): number | null => (holds ? (known ?? seconds) : null)
-  const own = sites.find((one) => one.site === site)
+  const own = sites.find((entry) => entry.site === site)
   const inForceSeconds = since(servers.missing.length === 0, report.inForceSeconds)
   const answers = own?.answers ?? null
   const answersStoppedSeconds = since(answers !== null && answers < NO_ANSWERS, report.answersStoppedSeconds)
   const stopped = answers === null ? inForceSeconds : answersStoppedSeconds
   const expiry = stopped === null ? Number.POSITIVE_INFINITY : Math.round((stopped + predicted.ttlSeconds) * 10) / 10
-  const before = predicted.loads.find((one) => one.site === site)?.before ?? 0
+  const before = predicted.loads.find((entry) => entry.site === site)?.before ?? 0
   const isUnloaded = own?.isReported === true && own.load !== null && before > 0 && own.load <= before / 10
   const observed = sites.map(({ site: name, isReported, load, answers: lastAnswers }) => {
-    const peak = report.observed.find((one) => one.site === name)?.peakLoad ?? null
+    const peak = report.observed.find((entry) => entry.site === name)?.peakLoad ?? null
     return {
       site: name,
       isReported,

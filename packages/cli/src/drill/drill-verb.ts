@@ -18,8 +18,8 @@ import { requireField } from '../client/request-failures.ts'
 import { formatTimeHere, readDurationOption } from '../times.ts'
 import type { DRILL } from '../verbs/change.ts'
 import type { InputOf } from '../verbs/define-verb.ts'
-import { beginReport, type DrillReport, observe } from './drill-report.ts'
-import { reportMarkdown } from './report-markdown.ts'
+import { beginReport, type DrillReport, observeDrill } from './drill-report.ts'
+import { formatDrillMarkdown } from './report-markdown.ts'
 
 /** `windrose drill`: starts a drill, follows it to its end, and reports. The servers end it; this only watches. */
 export async function drill(input: InputOf<typeof DRILL>): Promise<ExitCode> {
@@ -42,8 +42,8 @@ export async function drill(input: InputOf<typeof DRILL>): Promise<ExitCode> {
     const { report, lacking } =
       made.override === null ? { report: begun } : await follow(client, begun, made.override, signal)
     if (input.json === true) printJson(report)
-    else print(reportMarkdown(report))
-    if (file !== undefined) write(writeFileSync, file, `${visible(reportMarkdown(report))}\n`)
+    else print(formatDrillMarkdown(report))
+    if (file !== undefined) write(writeFileSync, file, `${visible(formatDrillMarkdown(report))}\n`)
     if (report.outcome === 'completed' && lacking !== undefined) refuseLacking(lacking)
     return report.outcome === 'completed' || report.outcome === 'possible' ? ExitCode.done : ExitCode.refused
   })
@@ -74,7 +74,7 @@ async function follow(
   while (report.end === null) {
     progress(`following the drill of ${begun.site}`)
     try {
-      report = observe(report, await client.call('GET /api/v1/drills/{id}', { id }, { ignoresCtrlC: true }))
+      report = observeDrill(report, await client.call('GET /api/v1/drills/{id}', { id }, { ignoresCtrlC: true }))
       if (report.end !== null) break
       if (report.servers.missing.length === 0) lacking = undefined
       else {

@@ -1,15 +1,15 @@
 import { WEIGHT_WORDS } from '@windrose/messages'
 import { formatPercent } from '@windrose/text'
-import { grid, list, plain } from '../markdown.ts'
-import { formatTime } from '../times.ts'
+import { escapeMarkdown, markdownList, markdownTable } from '../markdown.ts'
+import { formatUtcTime } from '../times.ts'
 import type { DrillReport } from './drill-report.ts'
 
 /** The report of a drill as Markdown. */
-export function reportMarkdown(report: DrillReport): string {
+export function formatDrillMarkdown(report: DrillReport): string {
   const { site, outcome, refusals, warnings, override } = report
   const sections = [
-    `# Drill of ${plain(site)}: ${outcome}`,
-    list([...refusals.map((text) => `Refused: ${text}`), ...warnings.map((text) => `Warning: ${text}`)]),
+    `# Drill of ${escapeMarkdown(site)}: ${outcome}`,
+    markdownList([...refusals.map((text) => `Refused: ${text}`), ...warnings.map((text) => `Warning: ${text}`)]),
     ...prediction(report),
     ...(override === null ? [] : [...events(report), ...leaving(report), '## What this report measures', MEASURES]),
   ]
@@ -23,8 +23,8 @@ function prediction({ predicted: { services, loads, ttlSeconds } }: DrillReport)
   })
   return [
     '## What was predicted',
-    list([...moves, `Cached answers expire within ${ttlSeconds} s`]),
-    grid(
+    markdownList([...moves, `Cached answers expire within ${ttlSeconds} s`]),
+    markdownTable(
       ['site', 'load before', 'predicted load', 'limit', 'unit'],
       loads.map(({ site, before, after, limit, unit }) => [site, figure(before), figure(after), figure(limit), unit]),
     ),
@@ -36,13 +36,13 @@ function events({ override, end, servers, observed }: DrillReport): readonly str
   const how = end?.clearedBy == null ? 'as planned' : `early, by ${end.clearedBy}`
   return [
     '## What happened',
-    list([
-      `Started at ${formatTime(startsAt)} by ${author}: ${reason}`,
-      ...(end === null ? [] : [`Ended at ${formatTime(end.at)} ${how}`]),
+    markdownList([
+      `Started at ${formatUtcTime(startsAt)} by ${author}: ${reason}`,
+      ...(end === null ? [] : [`Ended at ${formatUtcTime(end.at)} ${how}`]),
       `In force at ${servers.have.join(', ')}`,
       ...(servers.missing.length === 0 ? [] : [`Did not reach ${servers.missing.join(', ')}`]),
     ]),
-    grid(
+    markdownTable(
       ['site', 'peak load', 'last load', 'source of the load', 'last answers per second'],
       observed.map(({ site, peakLoad, lastLoad, isReported, lastAnswers }) => {
         const source = isReported ? 'reported' : peakLoad === null ? 'none' : 'counted answers'
@@ -60,7 +60,7 @@ function leaving(report: DrillReport): readonly string[] {
     own?.lastAnswers === null ? 'not measured, because no site has a capacity' : after(report.answersStoppedSeconds)
   return [
     '## How long traffic took to leave',
-    list([
+    markdownList([
       `Every server had the drain: ${after(report.inForceSeconds)}`,
       `No server answered with the site any more: ${stopped}`,
       `The last cached answer expired: ${after(report.trafficLeftSeconds)}`,

@@ -7,12 +7,12 @@ import type {
   PickBody,
   UnitsBody,
 } from '@windrose/api'
-import { explainHeadline, isClientCode, learntText, routeText, withCountry } from '@windrose/messages'
+import { explainHeadline, formatLearntEntry, formatRoute, isClientCode, withCountry } from '@windrose/messages'
 import { paint, print, printJson } from '@windrose/terminal'
 import { formatMore, formatNumber, formatPrecisePercent, parseEndpointId } from '@windrose/text'
 import { clientOf } from '../client/api-options.ts'
 import { WHAT_IF_TIMEOUT_MS } from '../client/waits.ts'
-import { formatTime, readMoment } from '../times.ts'
+import { formatUtcTime, readMoment } from '../times.ts'
 import type { InputOf } from '../verbs/define-verb.ts'
 import type { EXPLAIN } from '../verbs/inspect.ts'
 
@@ -27,11 +27,11 @@ export async function explain(input: InputOf<typeof EXPLAIN>): Promise<void> {
       ? await clientOf(input).call('GET /api/v1/explain', question, { timeoutMs: WHAT_IF_TIMEOUT_MS })
       : await (await import('./explain-file.ts')).explainFile(current, question)
   if (input.json) printJson(explanation)
-  else print(explanationText(explanation))
+  else print(formatExplanation(explanation))
 }
 
 /** Prints the decision and the trace of each name; for an area, those of each client class. */
-function explanationText(explanation: ExplanationBody | AreaExplanationBody): string {
+function formatExplanation(explanation: ExplanationBody | AreaExplanationBody): string {
   if (!('classes' in explanation)) return `${clientText(explanation)}\n\n${explainHeadline(explanation).heading}`
   const summary = explanation.parts.length > 0 ? `\n\n${explainHeadline(explanation).heading}` : ''
   return areaExplanationText(explanation) + summary
@@ -69,7 +69,7 @@ function clientText(explanation: ExplanationBody): string {
   const who = question.client ?? `resolver ${question.resolver}`
   const lines = [`${paint('bold', `${question.name} ${question.type}`)} for ${who}`]
   if (past !== undefined)
-    lines.push(`time     ${formatTime(past.at)}`, ...past.notes.map((note) => paint('yellow', `note     ${note}`)))
+    lines.push(`time     ${formatUtcTime(past.at)}`, ...past.notes.map((note) => paint('yellow', `note     ${note}`)))
   lines.push(`place    ${place === null ? 'not in any geo database' : placeText(place)}`)
   for (const name of names) {
     const where = [name.kind, name.zone && `in zone ${name.zone}`, name.service && `by service ${name.service}`]
@@ -92,8 +92,8 @@ function decisionLines({ service, clientClass, decision, picked }: Partial<Expla
   const line = (head: string, text: string): string => `  ${head.padEnd(10)} ${text}`
   return [
     ...(clientClass?.areas ?? []).map((area) => line('area', areaText(area, service))),
-    ...(clientClass?.routes ?? []).map((route) => line('distance', `${route.site}: ${routeText(route)}`)),
-    ...(clientClass?.learnt === undefined ? [] : [line('learnt', learntText(clientClass.learnt))]),
+    ...(clientClass?.routes ?? []).map((route) => line('distance', `${route.site}: ${formatRoute(route)}`)),
+    ...(clientClass?.learnt === undefined ? [] : [line('learnt', formatLearntEntry(clientClass.learnt))]),
     ...decision.trace.map(({ stage, text }) => line(stage, text)),
     ...decision.variants.map(({ share, endpoints, more = 0 }) =>
       line(`${(share * 100).toFixed(share < 0.01 ? 3 : 1)} %`.padStart(8), endpoints.join(', ') + formatMore(more)),

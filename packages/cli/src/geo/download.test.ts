@@ -8,7 +8,7 @@ import { composeMmdb, openDatabase } from '@windrose/geo'
 import { readPrefix } from '@windrose/ip'
 import { interruptible } from '@windrose/terminal'
 import { registryOf } from './npm-registry.ts'
-import { repeat } from './repeat.ts'
+import { repeatAtInterval } from './repeat.ts'
 import { findSizeLimit } from './size-limit.ts'
 import { updateGeo } from './update-geo.ts'
 
@@ -153,7 +153,9 @@ test.each([
 
 test('a repeated update survives any error, tries again sooner, and ends at SIGTERM', async () => {
   const on = jest.spyOn(process, 'once')
-  const repeating = interruptible((signal) => repeat('7d', () => Promise.reject(new TypeError('broken')), signal))
+  const repeating = interruptible((signal) =>
+    repeatAtInterval('7d', () => Promise.reject(new TypeError('broken')), signal),
+  )
   await new Promise(setImmediate)
   expect(written).toEqual(['windrose: broken; trying again in 1h\n'])
   on.mock.calls.find(([name]) => name === 'SIGTERM')[1]()

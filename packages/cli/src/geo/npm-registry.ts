@@ -24,7 +24,7 @@ export function registryOf(
     ...MACHINE_FILES,
   ]
   const settings = files.map((file) => readSettings(read(file), env))
-  const find = (key: string): string | undefined => settings.map((one) => one.get(key)).find(Boolean)
+  const find = (key: string): string | undefined => settings.map((npmrc) => npmrc.get(key)).find(Boolean)
   const scope = /^(@[^/]+)\//.exec(name)?.[1]
   const setting = (key: string): string | undefined => {
     const variable = `npm_config_${key.replace('-', '_')}`

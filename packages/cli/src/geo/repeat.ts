@@ -8,14 +8,14 @@ import type { GEO_UPDATE } from '../verbs/manage.ts'
 /** `windrose geo update --every DURATION`. */
 export function repeatUpdate({ every = '' }: InputOf<typeof GEO_UPDATE>): Promise<void> {
   // Process 1 of a container gets only the signals that it handles.
-  return interruptible((signal) => repeat(every, runOnce, signal))
+  return interruptible((signal) => repeatAtInterval(every, runOnce, signal))
 }
 
 /**
  * Runs `work` at an interval such as `7d`, until `signal` aborts. A failure is only logged, and tried again within an hour: if
  * this process ended, Kubernetes would take the name server beside it out of service.
  */
-export async function repeat(
+export async function repeatAtInterval(
   every: string,
   work: (stopped: AbortSignal) => Promise<void>,
   signal: AbortSignal,

@@ -9,7 +9,7 @@ import { composeMmdb, locate, openDatabase } from '@windrose/geo'
 import { readAddress, readPrefix } from '@windrose/ip'
 import { composeGeoipCountry } from './geoip-country.ts'
 import { registryOf } from './npm-registry.ts'
-import { repeat } from './repeat.ts'
+import { repeatAtInterval } from './repeat.ts'
 import { updateGeo } from './update-geo.ts'
 
 const CONFIG = `
@@ -161,6 +161,6 @@ test('the ranges of geoip-country become a database', () => {
 })
 
 test('a repeated update needs a sensible interval', async () => {
-  await expect(repeat('5s', update)).rejects.toThrow('--every 5s: expected a minute or more, such as 7d')
+  await expect(repeatAtInterval('5s', update)).rejects.toThrow('--every 5s: expected a minute or more, such as 7d')
   expect(asked).toEqual([])
 })

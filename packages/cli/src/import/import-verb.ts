@@ -2,13 +2,13 @@ import { existsSync, mkdirSync, writeFileSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
 import { readConfiguration } from '@windrose/config'
 import {
-  type Finding,
+  findingSubject,
   groupFindings,
+  type ImportFinding,
   type ImportResult,
   importFrom as importConfiguration,
   isLoss,
   readInput,
-  subjectOf,
 } from '@windrose/importers'
 import { formatProblems } from '@windrose/system'
 import { CommandFailure, ExitCode, ownStyles, print, printJson, printNote, surroundings } from '@windrose/terminal'
@@ -62,7 +62,7 @@ function writeFiles({ files }: ImportResult, out: string): void {
 }
 
 /** Prints findings like `windrose check` prints problems, with the lines of the source. Each cause is printed once. */
-function formatFindings(findings: readonly Finding[]): string {
+function formatFindings(findings: readonly ImportFinding[]): string {
   const files = new Map<string, readonly string[]>()
   const linesOf = (file: string): readonly string[] => {
     const known = files.get(file)
@@ -87,11 +87,11 @@ function formatFindings(findings: readonly Finding[]): string {
 }
 
 /** How often a cause was found, and the first few other places. */
-function formatRepeats(group: readonly Finding[]): string {
+function formatRepeats(group: readonly ImportFinding[]): string {
   if (group.length === 1) return ''
-  const others = group.slice(1, 1 + NAMED_MAX).map((one) => {
-    const { file, line } = one.position
-    return `${subjectOf(one)} (${file === group[0]!.position.file ? 'line ' : `${file}:`}${line})`
+  const others = group.slice(1, 1 + NAMED_MAX).map((finding) => {
+    const { file, line } = finding.position
+    return `${findingSubject(finding)} (${file === group[0]!.position.file ? 'line ' : `${file}:`}${line})`
   })
   const rest = group.length > 1 + NAMED_MAX ? '; --json lists all' : ''
   return ` [${group.length} times, also ${others.join(', ')}${rest}]`
@@ -104,7 +104,7 @@ function summaryOf({ counts, findings, files }: ImportResult, where: string): st
   const made = Object.entries(counts).map(([what, count]) => formatPlainCount(count, what.slice(0, -1)))
   const kinds = ['left out', 'changed', 'to do'].map((kind) => [
     kind,
-    findings.filter((one) => one.kind === kind).length,
+    findings.filter((finding) => finding.kind === kind).length,
   ])
   const rest = kinds.flatMap(([kind, count]) => (count === 0 ? [] : `${count} ${kind}`)).join(', ')
   return `${made.join(', ')}${where}; ${rest === '' ? 'everything was imported' : rest}`

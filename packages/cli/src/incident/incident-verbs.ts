@@ -1,11 +1,11 @@
 import type { IncidentBody } from '@windrose/api'
-import { CommandFailure, print, printJson, printNote, table } from '@windrose/terminal'
+import { CommandFailure, formatColumns, print, printJson, printNote } from '@windrose/terminal'
 import { formatFirst, formatNumber, formatSpan } from '@windrose/text'
 import { clientOf } from '../client/api-options.ts'
-import { formatTime, readDurationOption } from '../times.ts'
+import { formatUtcTime, readDurationOption } from '../times.ts'
 import type { InputOf } from '../verbs/define-verb.ts'
 import type { INCIDENT_LIST, INCIDENT_SHOW } from '../verbs/inspect.ts'
-import { reportMarkdown, reportText } from './print-report.ts'
+import { formatIncidentMarkdown, formatIncidentReport } from './format-report.ts'
 
 /** The most that the API lists at once. */
 const LISTED_MAX = 1000
@@ -21,7 +21,8 @@ export async function listIncidents(input: InputOf<typeof INCIDENT_LIST>): Promi
     print(
       `no incident${service ? ` of ${service}` : ''}${team ? ` of team ${team}` : ''} is recorded in the last ${since}`,
     )
-  else print(`${table(HEADINGS, incidents.map(incidentRow))}\n\nmore: windrose incident show ${incidents[0]!.id}`)
+  else
+    print(`${formatColumns(HEADINGS, incidents.map(incidentRow))}\n\nmore: windrose incident show ${incidents[0]!.id}`)
   for (const note of notes) printNote(`note: ${note}`)
   if (incidents.length === LISTED_MAX) {
     printNote(`note: these are only the newest ${formatNumber(LISTED_MAX)}; narrow the list with --service`)
@@ -45,10 +46,10 @@ function incidentRow({
       ? 'ongoing'
       : `${isEndUnknown ? 'at least ' : '~'}${formatSpan(Date.parse(upAt) - Date.parse(firstFailureAt))}`
   const names = services.map(({ service }) => service)
-  const unserved = services.flatMap((one) => one.unserved ?? [])
+  const unserved = services.flatMap((hurt) => hurt.unserved ?? [])
   // A record without `leftAt` lists no outages, so it does not say who had no address.
   const nobody = services.every(({ leftAt }) => leftAt === undefined) ? 'unknown' : '-'
-  return [id, site, formatTime(firstFailureAt), lasted, formatFirst(names, 3), formatFirst(unserved, 3) || nobody]
+  return [id, site, formatUtcTime(firstFailureAt), lasted, formatFirst(names, 3), formatFirst(unserved, 3) || nobody]
 }
 
 /** `windrose incident show`. */
@@ -58,5 +59,5 @@ export async function showIncident(input: InputOf<typeof INCIDENT_SHOW>): Promis
   if (/^\.{0,2}$/.test(id)) throw new CommandFailure(`invalid id "${id}": take one from "windrose incident list"`)
   const report = await clientOf(input).call('GET /api/v1/incidents/{id}', { id })
   if (input.json) printJson(report)
-  else print(input.markdown ? reportMarkdown(report) : reportText(report))
+  else print(input.markdown ? formatIncidentMarkdown(report) : formatIncidentReport(report))
 }

@@ -2,8 +2,8 @@ import { chownSync, mkdirSync, mkdtempSync, readdirSync, rmSync, statSync, write
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { Algorithm, type Name, readName } from '@windrose/dns'
-import { makeZoneKey, printZoneKey } from '@windrose/dnssec'
-import { generateKey, importKey, listKeys, printDs, rollOver } from './dnssec-verbs.ts'
+import { makeZoneKey, toKeyFileTexts } from '@windrose/dnssec'
+import { generateKey, importKey, listZoneKeys, printDs, rollOver } from './dnssec-verbs.ts'
 
 const zone = 'example.org'
 
@@ -30,7 +30,7 @@ function outputOf(verb: () => void): string {
 test('a key can be made, replaced step by step, and copied to another folder', () => {
   const keys = join(folder, 'keys')
   const states = (dir = keys): string[] =>
-    outputOf(() => listKeys({ zone, dir })).match(/active|not yet published|published|retired|deleted/g) ?? []
+    outputOf(() => listZoneKeys({ zone, dir })).match(/active|not yet published|published|retired|deleted/g) ?? []
   const days = (count: number): void => void jest.setSystemTime(Date.now() + count * 86_400_000)
 
   const first = outputOf(() => generateKey({ zone, dir: keys, algorithm: 'ecdsa' }))
@@ -69,7 +69,7 @@ test('a key can be made, replaced step by step, and copied to another folder', (
 test('the first key of a zone signs at once, also on servers whose clocks are behind', () => {
   generateKey({ zone, dir: folder, algorithm: 'ecdsa' })
   jest.setSystemTime(Date.now() - 3_600_000)
-  expect(outputOf(() => listKeys({ zone, dir: folder }))).toMatch(/ active /)
+  expect(outputOf(() => listZoneKeys({ zone, dir: folder }))).toMatch(/ active /)
 })
 
 test('root leaves all keys to the owner of the folder, then to that of the old key: the server can read them', () => {
@@ -90,7 +90,7 @@ test('a rollover names the standby key that it cannot replace', () => {
   generateKey({ zone, dir: folder, algorithm: 'ecdsa' })
   const apex = readName('example.org.') as Name
   const standby = makeZoneKey(apex, Algorithm.ECDSAP256SHA256, { Publish: 1 })
-  const { publicText, privateText } = printZoneKey(standby)
+  const { publicText, privateText } = toKeyFileTexts(standby)
   writeFileSync(join(folder, `${standby.name}.private`), privateText, { mode: 0o600 })
   writeFileSync(join(folder, `${standby.name}.key`), publicText)
   expect(() => rollOver({ zone, dir: folder })).toThrow(`also has the key ${standby.name}`)

@@ -8,14 +8,14 @@ import {
   type KeyTimes,
   keyState,
   makeZoneKey,
-  printZoneKey,
   readKeyFolder,
   readZoneKey,
+  toKeyFileTexts,
   type ZoneKey,
 } from '@windrose/dnssec'
 import { isFleetFolder, SHARED_FOLDER } from '@windrose/provisioning'
 import { replaceFileSync } from '@windrose/system'
-import { CommandFailure, ExitCode, print, printNote, readTextFile, table } from '@windrose/terminal'
+import { CommandFailure, ExitCode, formatColumns, print, printNote, readTextFile } from '@windrose/terminal'
 import type { InputOf } from '../verbs/define-verb.ts'
 import type { DNSSEC_DS, DNSSEC_GENERATE, DNSSEC_IMPORT, DNSSEC_LIST, DNSSEC_ROLLOVER } from '../verbs/manage.ts'
 
@@ -51,7 +51,7 @@ export function importKey({ file, dir }: InputOf<typeof DNSSEC_IMPORT>): void {
 }
 
 /** `windrose keys dnssec list`: prints the keys of a zone with their states and dates. */
-export function listKeys({ zone, dir }: InputOf<typeof DNSSEC_LIST>): void {
+export function listZoneKeys({ zone, dir }: InputOf<typeof DNSSEC_LIST>): void {
   const now = nowSeconds()
   const rows = keysOf(apexOf(zone), dir).map(({ name, isEntry, times }) => [
     name,
@@ -59,7 +59,7 @@ export function listKeys({ zone, dir }: InputOf<typeof DNSSEC_LIST>): void {
     keyState(times, now),
     ...[times.Publish, times.Activate, times.Inactive, times.Delete].map(formatDate),
   ])
-  print(table(['KEY', 'IN PARENT', 'STATE', 'PUBLISHED', 'SIGNS FROM', 'UNTIL', 'WITHDRAWN'], rows))
+  print(formatColumns(['KEY', 'IN PARENT', 'STATE', 'PUBLISHED', 'SIGNS FROM', 'UNTIL', 'WITHDRAWN'], rows))
 }
 
 /** Prints the DS records that CDS records offer to the parent (RFC 7344). */
@@ -104,10 +104,10 @@ function startRollover(zone: string, dir: string, algorithm?: keyof typeof ALGOR
   const times = { Created: now, Publish: now, Activate: change }
   const key = makeZoneKey(apex, algorithm === undefined ? old.algorithm : ALGORITHMS[algorithm], times)
   writeKey(key, dir, { like: old })
-  for (const one of active) {
+  for (const oldKey of active) {
     // A date that another signer has planned for the removal must not come before the parent has the new DS record.
-    const { Delete: _, ...kept } = one.times
-    writeKey({ ...one, times: { ...kept, Inactive: change } }, dir)
+    const { Delete: _, ...kept } = oldKey.times
+    writeKey({ ...oldKey, times: { ...kept, Inactive: change } }, dir)
   }
   // Resolvers must have seen the new key when it begins to sign (RFC 6781, 4.1.1.1). The second TTL is for slow reloads.
   printNote(`1. before ${formatDate(change - 2 * DNSKEY_TTL)}: ${howToDeploy(dir)}`)
@@ -171,7 +171,7 @@ function apexOf(zone: string): Name {
  * Readers find either the old files or the new ones. The private half is written first, because a key without it is refused. Root
  * gives both to the owner of the key `like`, or of the folder if there is none: the server does not run as root.
  */
-function writeKey(key: ZoneKey, dir: string, { texts = printZoneKey(key), like = key } = {}): void {
+function writeKey(key: ZoneKey, dir: string, { texts = toKeyFileTexts(key), like = key } = {}): void {
   try {
     mkdirSync(dir, { recursive: true })
     const model = join(dir, `${like.name}.private`)

@@ -136,7 +136,7 @@ describe('windrose keys token', () => {
 test('windrose store acl prints what redis-cli takes, and keeps the rules and limits over a restart', async () => {
   const file = join(folder, 'redis.conf')
   const aclFile = join(folder, 'users.acl')
-  for (const one of [file, aclFile]) writeFileSync(one, '')
+  for (const path of [file, aclFile]) writeFileSync(path, '')
   const redis = await RedisServer.start([file, '--aclfile', aclFile])
   // The passwords are written to the working directory.
   const before = process.cwd()

@@ -1,7 +1,7 @@
 import { hash, randomBytes } from 'node:crypto'
 import { existsSync, writeFileSync } from 'node:fs'
 import { agentAcl, STORE_LIMITS, STORE_MEMORY, serverAcl, WRITTEN_BY_AGENTS } from '@windrose/store'
-import { isName, nameProblem, readSecret, readWriterKey } from '@windrose/system'
+import { isMemberName, nameProblem, readSecret, readWriterKey } from '@windrose/system'
 import { CommandFailure, ExitCode, print, printNote } from '@windrose/terminal'
 import type { InputOf } from '../verbs/define-verb.ts'
 import type { STORE_ACL } from '../verbs/manage.ts'
@@ -11,8 +11,8 @@ import type { STORE_ACL } from '../verbs/manage.ts'
  * have only the hash of the password, so they may stand in a terminal or a log.
  */
 export function showAcl(input: InputOf<typeof STORE_ACL>): void {
-  if (!isName(input.namespace)) throw new CommandFailure(nameProblem(input.namespace), ExitCode.usage)
-  if (input.user !== undefined && !isName(input.user))
+  if (!isMemberName(input.namespace)) throw new CommandFailure(nameProblem(input.namespace), ExitCode.usage)
+  if (input.user !== undefined && !isMemberName(input.user))
     throw new CommandFailure(`--user: ${nameProblem(input.user)}`, ExitCode.usage)
   const { user: usual, rules } = userOf(input)
   const user = input.user ?? usual

@@ -2,7 +2,7 @@ import { randomBytes } from 'node:crypto'
 import { findLimitProblem, hasExpired, type KeptToken } from '@windrose/config'
 import { formatTokenList, readTokenList, type TokenList, withoutToken } from '@windrose/provisioning'
 import { hashToken, replaceFileSync } from '@windrose/system'
-import { CommandFailure, ExitCode, print, printNote, table } from '@windrose/terminal'
+import { CommandFailure, ExitCode, formatColumns, print, printNote } from '@windrose/terminal'
 import { readDurationOption } from '../times.ts'
 import type { InputOf } from '../verbs/define-verb.ts'
 import type { KEYS_REVOKE, KEYS_TOKEN, KEYS_TOKENS } from '../verbs/manage.ts'
@@ -39,7 +39,7 @@ export function makeToken(input: InputOf<typeof KEYS_TOKEN>): void {
   const grant = { name, role, ...(check === undefined ? {} : { check }), ...limits }
   withTokenFile(input.file, (file, isOfFleet) => {
     const { tokens, revoked } = readTokenList(file)
-    if (tokens.some((one) => one.name === name)) {
+    if (tokens.some((known) => known.name === name)) {
       throw new CommandFailure(`${file} has a token "${name}": choose another name, and revoke the old one later`)
     }
     write(file, { tokens: [...tokens, { ...grant, sha256: hashToken(token), ...expiry }], revoked })
@@ -80,7 +80,7 @@ function showTokens(file: string): void {
     const { name, role, check = '', expires = '' } = token
     return [name, role, check, hasExpired(token, Date.now()) ? `${expires} (expired)` : expires, formatLimits(token)]
   })
-  print(table(['NAME', 'ROLE', 'CHECK', 'EXPIRES', 'LIMITS'], rows))
+  print(formatColumns(['NAME', 'ROLE', 'CHECK', 'EXPIRES', 'LIMITS'], rows))
 }
 
 /** `team shop; site fra, iad; network 192.0.2.0/24` */
@@ -95,7 +95,7 @@ function formatLimits(token: KeptToken): string {
 export function revokeToken({ name, file: given }: InputOf<typeof KEYS_REVOKE>): void {
   withTokenFile(given, (file, isOfFleet) => {
     const list = readTokenList(file)
-    if (!list.tokens.some((one) => one.name === name)) {
+    if (!list.tokens.some((token) => token.name === name)) {
       const hint = isOfFleet ? `. If it was made on a server, run ${SYNC} first` : ''
       throw new CommandFailure(`${file} has no token "${name}"${hint}`)
     }

@@ -4,7 +4,7 @@ import {
   formatLearnt,
   LEARNT_ROWS_MAX,
   Learner,
-  type Lesson,
+  type LearningResult,
   locate,
   NETWORKS_MAX,
   openDatabase,
@@ -65,7 +65,7 @@ export async function learn(input: InputOf<typeof LEARN>): Promise<ExitCode> {
   return ExitCode.refused
 }
 
-function findRefusal({ rows, trial }: Lesson): string | undefined {
+function findRefusal({ rows, trial }: LearningResult): string | undefined {
   if (rows.length === 0) return `no group has ${VOTES_MIN} networks that measured two sites; collect more samples`
   if (rows.length > LEARNT_ROWS_MAX) return `it would have more than ${LEARNT_ROWS_MAX} rows; use fewer samples`
   return trial.gainMs < 0 ? 'it is slower than routing by distance for the held-out networks' : undefined

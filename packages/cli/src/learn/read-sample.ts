@@ -3,7 +3,7 @@ import { readCells, readTime } from '@windrose/system'
 import { type DecimalMark, findUndecoded, isFillerLine, readCellNumber } from '@windrose/text'
 
 /** One measured round trip. */
-export interface Sample {
+export interface RoundTripSample {
   /** Epoch milliseconds. */
   readonly time: number
   readonly client: Address
@@ -12,7 +12,7 @@ export interface Sample {
 }
 
 /** The samples in one line, or why it cannot be read. */
-export type ReadLine = readonly Sample[] | { readonly problem: string }
+export type ReadLine = readonly RoundTripSample[] | { readonly problem: string }
 
 /**
  * Reads the lines of one file: CSV with the columns `time, client, site, ms`, or an access log of nginx or HAProxy. The first line
@@ -94,7 +94,7 @@ function readReport(line: string): ReadLine {
   return samplesOf(
     timeOf(`${day} ${month} ${year} ${clock} ${zone}`),
     client,
-    times.map((one) => one.split(':')),
+    times.map((pair) => pair.split(':')),
   )
 }
 

@@ -1,7 +1,7 @@
 import { withSurroundings } from '@windrose/terminal'
 import { TestClock } from '../../../system/src/testing/test-clock.ts'
 import { capture } from '../../../terminal/src/testing/capture.ts'
-import { failureOf, NotConnected, ResponseLost } from '../client/request-failures.ts'
+import { NotConnected, ResponseLost, responseFailure } from '../client/request-failures.ts'
 import { undrain } from './clear-verbs.ts'
 import { setOverride } from './override-verbs.ts'
 
@@ -116,7 +116,7 @@ test.each([
     throwing(/^b/, GONE),
     /^do not shut .* not reached b.*nothing was changed at b/s,
   ],
-  ['a given server refuses', ['a', 'b'], throwing(/^b/, failureOf(403, 'no')), /^do not shut .* not reached b/],
+  ['a given server refuses', ['a', 'b'], throwing(/^b/, responseFailure(403, 'no')), /^do not shut .* not reached b/],
   ['a response is lost', ['a', 'b'], throwing(/^b/, new ResponseLost('cut')), /^do not shut .*is unknown at b/s],
 ])('drain --wait succeeds only if every server that answers has the drain: %s', async (_, names, differ, text) => {
   const { end, notes, stdout } = await play(setOverride, names, differ)
@@ -161,7 +161,7 @@ test('drain --wait excuses the clients of an announced outage, and names them on
   expect([end, notes.match(/excused by --outage: web cannot leave/g).length]).toEqual(['done', 1])
 })
 
-const REFUSED = failureOf(403, 'no')
+const REFUSED = responseFailure(403, 'no')
 
 describe.each([setOverride, undrain])('%p without --wait', (verb) => {
   test.each([
@@ -224,7 +224,7 @@ test('while the store is lost, drain --wait succeeds if each server has taken a 
 test.each(['a', 'b'])(
   'while the store is lost, undrain succeeds if the server %s has no drain to end',
   async (name) => {
-    const differ = withoutStore(throwing(new RegExp(`^${name} clear`), failureOf(404)))
+    const differ = withoutStore(throwing(new RegExp(`^${name} clear`), responseFailure(404)))
     expect((await play(undrain, ['a', 'b'], differ, { wait: false })).end).toBe('done')
   },
 )
@@ -236,7 +236,7 @@ test('a drain prints what it has replaced at any server', async () => {
 })
 
 test('an invalid drain is sent to no second server', async () => {
-  const { end, changes } = await play(setOverride, ['a', 'b'], throwing(/^a/, failureOf(400, 'no such site')))
+  const { end, changes } = await play(setOverride, ['a', 'b'], throwing(/^a/, responseFailure(400, 'no such site')))
   expect([end, changes]).toEqual(['no such site', ''])
 })
 
@@ -280,7 +280,7 @@ test.each([
   ['a server ends it late', ['a'], lacking(0, 5), /^done/],
   ['a server keeps it', ['a'], lacking(0, 999), /^the drain may still be in force at ns2/],
   ['a given server is gone', ['a', 'b'], throwing(/^b/, GONE), /^the drain may still be in force at b/],
-  ['only the second server has it', ['a', 'b'], throwing(/^a clear/, failureOf(404)), /^done/],
+  ['only the second server has it', ['a', 'b'], throwing(/^a clear/, responseFailure(404)), /^done/],
 ])('undrain --wait succeeds only if every server has ended the drain: %s', async (_, names, differ, text) => {
   expect((await play(undrain, names, differ)).end).toMatch(text)
 })

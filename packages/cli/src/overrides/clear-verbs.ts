@@ -15,16 +15,16 @@ import {
   joinEffects,
   printServers,
   refuseLacking,
-  type Sent,
+  type SentChange,
   sendEverywhere,
   warnOfOutside,
 } from '../pipeline/each-server.ts'
 import type { DeployClient, Pipeline } from '../pipeline/pipeline.ts'
 import { realPipeline } from '../pipeline/real-pipeline.ts'
-import { formatTime } from '../times.ts'
+import { formatUtcTime } from '../times.ts'
 import type { FAILBACK, OVERRIDE_CLEAR, UNDRAIN } from '../verbs/change.ts'
 import type { InputOf } from '../verbs/define-verb.ts'
-import { describeOverride, listDistinct } from './override-verbs.ts'
+import { describeOverrideBody, listDistinct } from './override-verbs.ts'
 
 const CLEAR_BY_ID = 'run "windrose override list --api URL" for each, and then "windrose override clear ID --api URL"'
 
@@ -96,7 +96,7 @@ async function endEverywhere(
   pipeline: Pipeline,
   { target, json }: Pick<InputOf<typeof UNDRAIN>, 'target' | 'json'>,
   end: (client: DeployClient) => Promise<OverridesClearedBody>,
-): Promise<Sent<OverridesClearedBody>> {
+): Promise<SentChange<OverridesClearedBody>> {
   const sent = await sendEverywhere(pipeline, end, ({ cleared }) => cleared.map(({ id }) => id))
   const given = pipeline.client.split().length
   const effect = {
@@ -110,8 +110,8 @@ async function endEverywhere(
   else warnOfOutside(pipeline, effect, effect.isAlone ? given : 1, ADVICE_TO_CLEAR)
   if (json) printJson(effect)
   else {
-    const firstTexts = sent.taken[0]!.body.cleared.map(describeOverride)
-    const otherTexts = new Set(effect.cleared.map(describeOverride)).difference(new Set(firstTexts))
+    const firstTexts = sent.taken[0]!.body.cleared.map(describeOverrideBody)
+    const otherTexts = new Set(effect.cleared.map(describeOverrideBody)).difference(new Set(firstTexts))
     for (const text of [...firstTexts, ...otherTexts]) print(`cleared: ${text}`)
     printServers('cleared', effect, ADVICE_TO_CLEAR)
   }
@@ -146,7 +146,7 @@ async function endSame(
     } catch (error) {
       // The store has brought its end meanwhile.
       if (error instanceof NotFound) continue
-      for (const ended of effects.flatMap(({ cleared }) => cleared)) note(`cleared: ${describeOverride(ended)}`)
+      for (const ended of effects.flatMap(({ cleared }) => cleared)) note(`cleared: ${describeOverrideBody(ended)}`)
       throw error
     }
   }
@@ -154,8 +154,8 @@ async function endSame(
   const last = effects.at(-1)
   if (last !== undefined) return { ...last, cleared: effects.flatMap(({ cleared }) => cleared) }
   for (const left of overrides.filter((override) => listAlike(override).length > 0 && !same.includes(override)))
-    note(`warning: still in force at ${client.split()[0]!.api}: ${describeOverride(left)}, with the id ${left.id}`)
-  throw new NotFound(`already ended: ${meant.map(describeOverride).join(', ')}`)
+    note(`warning: still in force at ${client.split()[0]!.api}: ${describeOverrideBody(left)}, with the id ${left.id}`)
+  throw new NotFound(`already ended: ${meant.map(describeOverrideBody).join(', ')}`)
 }
 
 /** The active drains of exactly this target that the caller means (`chooseDrains`), and notes on its bookings. Throws NotFound if there are none. */
@@ -167,19 +167,19 @@ async function findDrains(
   const active = overrides.filter(({ action }) => action === 'drain')
   const target = await findTarget(client, text, active, caller?.team)
   const drains = chooseDrains(
-    active.filter((one) => one.target === target),
+    active.filter((override) => override.target === target),
     caller,
   )
   const notes = planned
-    .filter((one) => one.action === 'drain' && one.target === target)
+    .filter((override) => override.action === 'drain' && override.target === target)
     .map(
       ({ id, startsAt }) =>
-        `a drain is planned for ${formatTime(startsAt)}; cancel it with: windrose override clear ${id}`,
+        `a drain is planned for ${formatUtcTime(startsAt)}; cancel it with: windrose override clear ${id}`,
     )
   if (drains.length === 0) {
-    const others = [...new Set(active.map((one) => one.target))].join(', ')
+    const others = [...new Set(active.map((override) => override.target))].join(', ')
     const lagging = unconfirmed
-      .filter((one) => one.isEnded && one.target === target)
+      .filter((change) => change.isEnded && change.target === target)
       .map(({ id, missing }) => `the end of ${id} has not reached ${missing.join(', ')}`)
     const parts = [
       `no active drain of ${target}`,

@@ -50,7 +50,7 @@ function joinServers(bodies: readonly DrainBody[]): readonly DrainBody[] {
 }
 
 function refuseObstacles(bodies: readonly DrainBody[]): void {
-  const obstacles = distinct(bodies.flatMap((one) => describeObstacles(one, one.override.outage ?? [])))
+  const obstacles = distinct(bodies.flatMap((body) => describeObstacles(body, body.override.outage ?? [])))
   if (obstacles.length > 0)
     throw new CommandFailure(`the deploy of ${bodies[0]!.override.target} is refused: ${obstacles.join('; ')}`)
 }
@@ -59,7 +59,7 @@ function refuseObstacles(bodies: readonly DrainBody[]): void {
 const ROUNDING_SECONDS = 2
 
 /** What the probes after a deploy have shown of a target that works. */
-export interface Healthy {
+export interface HealthyTarget {
   /** Such as `web/fra is healthy`. */
   readonly summary: string
   readonly excused: readonly string[]
@@ -70,44 +70,46 @@ export async function awaitHealth(
   pipeline: Pipeline,
   drains: readonly DrainHandle[],
   timeoutMs: number,
-): Promise<Healthy> {
+): Promise<HealthyTarget> {
   const { nowMs, sleep, note } = pipeline
   const beganAt = nowMs()
   let failing: DeployCheckBody['unproven'] = []
   let failingBeforeGap = failing
   // The other servers may reach their verdicts a moment later, so one look is not enough.
-  for (let healthyLooks = 0, isFirst = true; ; isFirst = false) {
-    const { bodies, hadGap } = await lookAt(pipeline, drains, (one) => check(pipeline, one, isFirst))
+  for (let healthyPolls = 0, isFirst = true; ; isFirst = false) {
+    const { bodies, hadGap } = await lookAt(pipeline, drains, (handle) => check(pipeline, handle, isFirst))
     const { override, checkSeconds } = bodies[0]!
     if (isFirst)
       note(`waiting until ${override.target} is healthy, and at least ${checkSeconds} s for new check results`)
     const waitedMs = nowMs() - beganAt
-    const sick = bodies.flatMap((one) => one.sick)
-    const unproven = bodies.flatMap((one) => one.unproven)
+    const sick = bodies.flatMap((body) => body.sick)
+    const unproven = bodies.flatMap((body) => body.unproven)
     // The servers count no probes for a drain that has ended.
-    if (failing.length > 0 && bodies.some((one) => !one.isInForce))
+    if (failing.length > 0 && bodies.some((body) => !body.isInForce))
       throw new CommandFailure(`not healthy when the drain ended: ${failing[0]!.message}`)
     // After a gap the count may begin again, too late to find the failures a second time.
     if (hadGap) failingBeforeGap = failing
-    failing = unproven.flatMap((one) => (one.fails ? one : failingBeforeGap.filter(({ pool }) => pool === one.pool)))
+    failing = unproven.flatMap((failure) =>
+      failure.fails ? failure : failingBeforeGap.filter(({ pool }) => pool === failure.pool),
+    )
     const faults = distinct(sick.length > 0 ? sick : failing.map(({ message }) => message))
     const isLate = waitedMs >= timeoutMs
     if (isLate && faults.length > 0)
       throw new CommandFailure(`not healthy after ${Math.round(waitedMs / 1000)} s: ${formatFirst(faults, 5)}`)
-    healthyLooks = sick.length === 0 && (isLate || unproven.length === 0) ? healthyLooks + 1 : 0
+    healthyPolls = sick.length === 0 && (isLate || unproven.length === 0) ? healthyPolls + 1 : 0
     // An earlier deploy that has been silent all this time will soon either renew its drain or have abandoned it (T11).
-    const awaitsEarlier = bodies.some((one) => one.silentSeconds.some((s) => s * 1000 >= waitedMs - TRAVEL_MS))
-    if (healthyLooks > 1 && waitedMs >= checkSeconds * 1000 && !awaitsEarlier) return describeHealthy(bodies)
+    const awaitsEarlier = bodies.some((body) => body.silentSeconds.some((s) => s * 1000 >= waitedMs - TRAVEL_MS))
+    if (healthyPolls > 1 && waitedMs >= checkSeconds * 1000 && !awaitsEarlier) return describeHealthy(bodies)
     progress(sick.length === 0 ? 'waiting for new check results' : 'waiting for the target to be healthy')
     await sleep(POLL_MS)
   }
 }
 
-function describeHealthy(bodies: readonly DeployCheckBody[]): Healthy {
+function describeHealthy(bodies: readonly DeployCheckBody[]): HealthyTarget {
   const { override, checkSeconds } = bodies[0]!
-  const unproven = bodies.flatMap((one) => one.unproven.map(({ message }) => message))
+  const unproven = bodies.flatMap((body) => body.unproven.map(({ message }) => message))
   const untold = unproven.length === 0 ? [] : [`${formatFirst(unproven, 5)}; --timeout leaves no time for more`]
-  const excused = distinct([...bodies.flatMap((one) => one.excused), ...untold])
+  const excused = distinct([...bodies.flatMap((body) => body.excused), ...untold])
   const state = checkSeconds === 0 ? 'has no checks' : `is healthy${excused.length > 0 ? ' apart from that' : ''}`
   return { summary: `${override.target} ${state}`, excused }
 }

@@ -1,5 +1,5 @@
 import type { Input, OverrideBody, OverrideMadeBody } from '@windrose/api'
-import { actionWords, describeUnconfirmed } from '@windrose/messages'
+import { describeUnconfirmed, formatAction } from '@windrose/messages'
 import { CommandFailure, ExitCode, print, printJson, printNote, userName } from '@windrose/terminal'
 import { formatFirst, formatPercent, formatPlainCount, isFullDrain, readPercent } from '@windrose/text'
 import { clientOf } from '../client/api-options.ts'
@@ -8,13 +8,13 @@ import {
   joinEffects,
   printServers,
   refuseLacking,
-  type Sent,
+  type SentChange,
   sendEverywhere,
   warnOfOutside,
 } from '../pipeline/each-server.ts'
 import type { DeployClient, Pipeline } from '../pipeline/pipeline.ts'
 import { realPipeline } from '../pipeline/real-pipeline.ts'
-import { overrideTable } from '../status/status-tables.ts'
+import { formatOverrideTable } from '../status/status-tables.ts'
 import { formatTimeHere, readDurationOption, readStart } from '../times.ts'
 import type { DEPLOY_BEGIN, DRAIN, OVERRIDE_LIST, OVERRIDE_SET } from '../verbs/change.ts'
 import type { InputOf } from '../verbs/define-verb.ts'
@@ -43,7 +43,7 @@ export function drain(input: InputOf<typeof DRAIN>): Promise<void> {
 }
 
 /** Reads the options that an override and a deploy have in common. */
-export function readRequest(input: InputOf<typeof DEPLOY_BEGIN>): Input<'POST /api/v1/deploys'> {
+export function readOverrideRequest(input: InputOf<typeof DEPLOY_BEGIN>): Input<'POST /api/v1/deploys'> {
   const { target, for: span, dryRun = false } = input
   const reason = input.reason ?? (dryRun ? 'dry run' : undefined)
   if (reason === undefined) {
@@ -66,7 +66,7 @@ export async function setOverride(
   const { client, note } = pipeline
   const share = input.share === undefined ? {} : { share: readShareOption(input.share) }
   const from = input.from && readStart(input.from, new Date())
-  const request = { ...readRequest(input), action, ...(from && { from }), ...share }
+  const request = { ...readOverrideRequest(input), action, ...(from && { from }), ...share }
   if (dryRun) {
     const effect = await client.call('POST /api/v1/overrides', request)
     for (const warning of effect.warnings) note(`warning: ${warning}`)
@@ -94,7 +94,10 @@ export async function setOverride(
     note(`do not shut ${override.target} down: it keeps ${formatPercent(1 - override.share)} of its clients`)
 }
 
-function sendOverride(pipeline: Pipeline, request: Input<'POST /api/v1/overrides'>): Promise<Sent<OverrideMadeBody>> {
+function sendOverride(
+  pipeline: Pipeline,
+  request: Input<'POST /api/v1/overrides'>,
+): Promise<SentChange<OverrideMadeBody>> {
   const send = (client: DeployClient): Promise<OverrideMadeBody> => client.call('POST /api/v1/overrides', request)
   return sendEverywhere(pipeline, send, ({ override }) => [override.id]).catch((error: unknown) => {
     if (error instanceof ResponseLost)
@@ -106,7 +109,11 @@ function sendOverride(pipeline: Pipeline, request: Input<'POST /api/v1/overrides
 }
 
 /** Without `--wait`, clients that stay are a warning. Throws a CommandFailure if a server that is known to run lacks the override. */
-async function judgeAtOnce(pipeline: Pipeline, sent: Sent<OverrideMadeBody>, effect: OverrideMadeBody): Promise<void> {
+async function judgeAtOnce(
+  pipeline: Pipeline,
+  sent: SentChange<OverrideMadeBody>,
+  effect: OverrideMadeBody,
+): Promise<void> {
   const { override, isAlone, outsideServers = [], warnings, servers } = effect
   const { id, target, action, startsAt, createdAt } = override
   const isFullDrainNow = isFullDrain(override) && startsAt === createdAt
@@ -144,9 +151,9 @@ function printEffect(effect: OverrideMadeBody, dryRun: boolean): void {
   // The start is in ISO 8601, so that scripts can compare it with what they asked for.
   const from = isPlanned ? ` from ${formatTimeHere(startsAt).replace(/^(\S+) (\S+) UTC/, '$1T$2Z')}` : ''
   const until = expiresAt === null ? 'until it is cleared' : `until ${formatTimeHere(expiresAt)}`
-  print(`${dryRun ? 'would set' : 'set'}: ${actionWords(override)} ${override.target}${from} ${until}`)
+  print(`${dryRun ? 'would set' : 'set'}: ${formatAction(override)} ${override.target}${from} ${until}`)
   if (override.outage) print(`announced outage, which pages nobody: ${override.outage.join(', ')}`)
-  for (const one of replaced) print(`${dryRun ? 'would replace' : 'replaced'}: ${describeOverride(one)}`)
+  for (const earlier of replaced) print(`${dryRun ? 'would replace' : 'replaced'}: ${describeOverrideBody(earlier)}`)
   const endpoints = affected.endpoints.length
   const services = affected.services.length
   const list = endpoints === 0 ? '' : `: ${formatFirst(affected.endpoints, ENDPOINTS_SHOWN)}`
@@ -164,7 +171,7 @@ export async function listOverrides(input: InputOf<typeof OVERRIDE_LIST>): Promi
   const all = [...listed.overrides, ...listed.planned]
   for (const text of describeUnconfirmed(listed)) printNote(`warning: ${text}`)
   if (input.json) printJson(all)
-  else print(all.length === 0 ? 'no overrides' : overrideTable('ID', all))
+  else print(all.length === 0 ? 'no overrides' : formatOverrideTable('ID', all))
 }
 
 /** Each override once, although several servers have reported it. */
@@ -173,6 +180,6 @@ export function listDistinct(overrides: readonly OverrideBody[]): readonly Overr
 }
 
 /** Describes an override for people: `drain site:fra (alice: kernel update)`. */
-export function describeOverride(override: OverrideBody): string {
-  return `${actionWords(override)} ${override.target} (${override.author}: ${override.reason})`
+export function describeOverrideBody(override: OverrideBody): string {
+  return `${formatAction(override)} ${override.target} (${override.author}: ${override.reason})`
 }

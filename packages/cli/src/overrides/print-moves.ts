@@ -34,7 +34,7 @@ export async function printMoves(client: Pick<ControlClient, 'call'>, made: Over
   print(`${heading} ${lead}`.trim())
   if (clients.isInForce) return
   const shown = services.slice(0, SERVICES_SHOWN)
-  for (const { service, weighted } of clients.services?.filter((one) => shown.includes(one.service)) ?? []) {
+  for (const { service, weighted } of clients.services?.filter((moved) => shown.includes(moved.service)) ?? []) {
     const targets = weighted.moves.map(({ to, share }) => `${formatPercent(share)} to ${to ?? 'no site'}`).join(', ')
     print(
       `${service}: ${formatPercent(weighted.moved)} of ${WEIGHT_WORDS[weighted.by]} would move${targets && `: ${targets}`}`,

@@ -1,7 +1,7 @@
 import type { EffectBody } from '@windrose/api'
 import { asFailure, CommandFailure, print } from '@windrose/terminal'
 import { Forbidden, NotConnected, NotFound, NotReady, ResponseLost, Unauthorized } from '../client/request-failures.ts'
-import { awaitConfirmed, awaitRunning, type Change } from './confirmations.ts'
+import { awaitConfirmed, awaitRunning, type OverrideChange } from './confirmations.ts'
 import type { DeployClient, DrainHandle, Pipeline } from './pipeline.ts'
 
 /* Servers that have no store, or have lost it, do not tell each other. So the command sends a change to each one that it is given (T7). */
@@ -13,7 +13,7 @@ type Taken<Body> = GivenServer & { readonly body: Body }
 type Failed = GivenServer & { readonly error: CommandFailure }
 
 /** What became of a change. `ids` are those of the first server that has taken it, `client` leads to one that responds, and `servers` are those of the fleet. */
-export interface Sent<Body> extends Change {
+export interface SentChange<Body> extends OverrideChange {
   /** At least one. A server that has only repeated the ids of another is left out. */
   readonly taken: readonly Taken<Body>[]
   /** The given servers that may lack the change. */
@@ -29,8 +29,9 @@ export async function sendEverywhere<Body extends Reach>(
   pipeline: Pipeline,
   send: (client: DeployClient) => Promise<Body>,
   listIds: (body: Body) => readonly string[],
-  awaitStore: (change: Change) => Promise<readonly string[]> = (change) => awaitConfirmed(pipeline, change, STORE_MS),
-): Promise<Sent<Body>> {
+  awaitStore: (change: OverrideChange) => Promise<readonly string[]> = (change) =>
+    awaitConfirmed(pipeline, change, STORE_MS),
+): Promise<SentChange<Body>> {
   const { client } = pipeline
   const first = await trySending({ client }, send)
   const [inUse, ...others] = client.split()
@@ -78,7 +79,7 @@ async function trySending<Body>(
 async function joinOutcomes<Body extends Reach>(
   outcomes: readonly (Taken<Body> | Failed)[],
   listIds: (body: Body) => readonly string[],
-): Promise<Sent<Body>> {
+): Promise<SentChange<Body>> {
   const taken = outcomes.filter((outcome) => 'body' in outcome)
   const failures = outcomes.filter((outcome) => 'error' in outcome)
   const failed = failures.filter(({ error }) => !(error instanceof NotFound))
@@ -90,12 +91,12 @@ async function joinOutcomes<Body extends Reach>(
   const unaffectedNames = await Promise.all(unaffected.map(({ client }) => askName(client)))
   const have = [...new Set([...taken.flatMap(({ body }) => body.servers.have), ...unaffectedNames.flat()])]
   const missing = first.body.servers.missing.filter((name) => !have.includes(name))
-  const printedIds = taken.map(({ body }) => listIds(body).join())
+  const idLists = taken.map(({ body }) => listIds(body).join())
   return {
     client: first.client,
     ids: listIds(first.body),
     servers: { have, missing },
-    taken: taken.filter((_, i) => printedIds.indexOf(printedIds[i]!) === i),
+    taken: taken.filter((_, i) => idLists.indexOf(idLists[i]!) === i),
     failed: isAlone || missing.length > 0 ? failed : [],
   }
 }
@@ -109,7 +110,10 @@ function askName(client: DeployClient): Promise<readonly string[]> {
 }
 
 /** Joins the responses of all servers, and warns of those that may lack the change. */
-export function joinEffects<Body extends EffectBody>({ note }: Pipeline, { taken, failed, servers }: Sent<Body>): Body {
+export function joinEffects<Body extends EffectBody>(
+  { note }: Pipeline,
+  { taken, failed, servers }: SentChange<Body>,
+): Body {
   const first = taken[0]!.body
   const warnings = [...new Set(taken.flatMap(({ body }) => body.warnings))]
   for (const warning of warnings) note(`warning: ${warning}`)
@@ -157,7 +161,7 @@ const ADVICE_TO_REPEAT: Advice = {
 /** Throws a CommandFailure if a server that is known to run lacks a change. `what` names the change, such as `the drain`. */
 export async function refuseLacking(
   pipeline: Pipeline,
-  sent: Change & { readonly failed?: readonly Failed[] },
+  sent: OverrideChange & { readonly failed?: readonly Failed[] },
   what: string,
   advice: Advice = ADVICE_TO_REPEAT,
 ): Promise<void> {

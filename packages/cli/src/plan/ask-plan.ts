@@ -17,7 +17,7 @@ import { FilesRefused } from '../client/request-failures.ts'
 import { COMPILATIONS_MS } from '../client/waits.ts'
 import { compareMachine } from '../config/compare-machine.ts'
 import { ownerView } from '../rollouts/owner-view.ts'
-import { readTexts } from '../what-if/read-texts.ts'
+import { readConfigurationTexts } from '../what-if/read-texts.ts'
 import { type AuthoredChange, compareOrigin, isOwnChange } from './refuse-undoing.ts'
 
 interface PlanOptions {
@@ -44,7 +44,9 @@ export async function askPlan(
   const fleetFile = outline?.fleetFile ?? file
   const fleet = await client.call('GET /api/v1/rollouts')
   const request =
-    fleet.unavailable === undefined ? await revisionOf(file, revision) : { config, files: await readTexts(config) }
+    fleet.unavailable === undefined
+      ? await revisionOf(file, revision)
+      : { config, files: await readConfigurationTexts(config) }
   // The server would compile the files before that change, only for a result that is dropped below.
   const own = ownerView(fleet, undefined)
   const isOwn = since === undefined && (await hasMadeLatest(client, own, fleetFile))

@@ -22,7 +22,7 @@ export function commitTimeOf(file: string): number {
 }
 
 /** Whether a file's repository is a shallow clone. */
-export function isShallow(file: string): boolean {
+export function isShallowClone(file: string): boolean {
   return git(file, 'rev-parse', '--is-shallow-repository') === 'true'
 }
 

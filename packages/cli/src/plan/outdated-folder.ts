@@ -4,8 +4,8 @@ import type { PlanBody, RolloutBody, RolloutsBody } from '@windrose/api'
 import { type FolderBase, isInGit, readBase, writeBase } from '@windrose/provisioning'
 import { CommandFailure, printNote, userName } from '@windrose/terminal'
 import { formatFirst } from '@windrose/text'
-import { rolloutTitle } from '../rollouts/rollout-lines.ts'
-import { isShallow } from './git-history.ts'
+import { formatRolloutTitle } from '../rollouts/rollout-lines.ts'
+import { isShallowClone } from './git-history.ts'
 import { compareOrigin, isOwnChange } from './refuse-undoing.ts'
 
 /** What an apply may undo, and what to do. */
@@ -35,7 +35,7 @@ export class FolderHistory {
   /** For the request of a plan: the first rollout that the folder may lack. */
   get since(): string | undefined {
     const isWanted = this.#base?.isPulled === false
-    return isWanted ? this.#missed.findLast((one) => !this.#isOwn(one))?.id : undefined
+    return isWanted ? this.#missed.findLast((rollout) => !this.#isOwn(rollout))?.id : undefined
   }
 
   /** Records that the folder has what a rollout has brought. */
@@ -69,9 +69,9 @@ export class FolderHistory {
     const done = this.#fleet.rollouts.filter(({ phase }) => phase === 'done')
     const inForce = done.find(({ id }) => id === this.#fleet.head)
     if (base === undefined || inForce === undefined || inForce.content === (base?.content ?? null)) return []
-    const later = done.filter((one) => one === inForce || one.generation > (base?.generation ?? 0))
+    const later = done.filter((rollout) => rollout === inForce || rollout.generation > (base?.generation ?? 0))
     // The command may have been stopped before its rollout ended. But a backup may have been restored to the same place.
-    const own = this.#base!.isPulled ? later.findIndex((one) => this.#isOwn(one)) : -1
+    const own = this.#base!.isPulled ? later.findIndex((rollout) => this.#isOwn(rollout)) : -1
     return own < 0 ? later : later.slice(0, own)
   }
 
@@ -81,14 +81,16 @@ export class FolderHistory {
 
   #objectToPull(): Objection {
     const authors = new Set(
-      this.#fleet.rollouts.flatMap((one) => (one.phase === 'done' && this.#isOwn(one) ? one.author : [])),
+      this.#fleet.rollouts.flatMap((rollout) =>
+        rollout.phase === 'done' && this.#isOwn(rollout) ? rollout.author : [],
+      ),
     )
     // People repair what they have rolled back, and apply it again. But a login may be shared, so they get a warning.
     const undone = this.#missed.filter(({ kind, author }) => kind === 'apply' || !authors.has(author))
     if (undone.length > 0) return this.#refusal(`was pulled before ${formatTitles(undone)}, and may undo that`)
     const check = 'check in the plan that it does not bring back what was rolled back'
     return {
-      message: `${dirname(this.#file)} was last applied before ${rolloutTitle(this.#missed[0]!)}, and may undo that: ${check}`,
+      message: `${dirname(this.#file)} was last applied before ${formatRolloutTitle(this.#missed[0]!)}, and may undo that: ${check}`,
       isRefused: false,
     }
   }
@@ -112,7 +114,7 @@ export class FolderHistory {
     const dir = dirname(this.#file)
     if (!isInGit(dir)) return this.#refusal(what)
     const advice = 'Bring that change into your files, with "git pull" or from "windrose config show"'
-    const depth = isShallow(this.#file)
+    const depth = isShallowClone(this.#file)
       ? ' This clone is shallow: if your commit follows that change, fetch the history ("git fetch --unshallow", or "fetch-depth: 0").'
       : ''
     return { message: `${dir} ${what}. ${advice}.${depth} If your files shall undo it, add --force`, isRefused: true }
@@ -130,14 +132,16 @@ export class FolderHistory {
 
 /** A ledger forgets its oldest rollouts first. */
 function isForeign({ rollout, server }: FolderBase, { servers, rollouts }: RolloutsBody): boolean {
-  if (rollout === null) return servers.every((one) => one.server !== server)
+  if (rollout === null) return servers.every((candidate) => candidate.server !== server)
   const oldest = rollouts.findLast(({ phase }) => phase === 'done')
   return rollouts.every(({ id }) => id !== rollout.id) && (oldest?.generation ?? 0) <= rollout.generation
 }
 
 function formatTitles(rollouts: readonly NonNullable<PlanBody['undoes']>['rollout'][]): string {
   return formatFirst(
-    rollouts.map((one) => `${rolloutTitle(one)}${one.origin === undefined ? '' : ` (from ${one.origin})`}`),
+    rollouts.map(
+      (rollout) => `${formatRolloutTitle(rollout)}${rollout.origin === undefined ? '' : ` (from ${rollout.origin})`}`,
+    ),
     3,
   )
 }

@@ -13,7 +13,9 @@ export function planHeadline(body: PlanBody): string {
 function harms(body: PlanBody): readonly string[] {
   const { names, records, leftOut, chains, zonesGone } = body
   const zones = (outcome: string, change?: string): string[] =>
-    chains.flatMap((one) => (one.outcome === outcome && (change ?? one.change) === one.change ? one.zone : []))
+    chains.flatMap((chain) =>
+      chain.outcome === outcome && (change ?? chain.change) === chain.change ? chain.zone : [],
+    )
   const unserved = names.flatMap(({ name, change, clients }) =>
     change === 'unserved' ? `${name}${isOfIpv6(clients) ? ' over IPv6' : ''}` : [],
   )
@@ -39,7 +41,7 @@ function harms(body: PlanBody): readonly string[] {
 }
 
 function isOfIpv6(clients: readonly string[]): boolean {
-  return clients.length > 0 && clients.every((one) => one.includes(' over IPv6'))
+  return clients.length > 0 && clients.every((group) => group.includes(' over IPv6'))
 }
 
 function withoutAddress({ moves }: PlanBody): readonly string[] {
@@ -49,7 +51,7 @@ function withoutAddress({ moves }: PlanBody): readonly string[] {
     .sort((a, b) => b.lost - a.lost)
   if (worst === undefined) return []
   const { lost, by, service, types } = worst
-  const more = new Set(others.flatMap((one) => (one.service === service ? [] : one.service))).size
+  const more = new Set(others.flatMap((other) => (other.service === service ? [] : other.service))).size
   const also = more === 0 ? '' : `, like clients of ${formatCount(more, 'other service')}`
   const who = `${types.includes('A') ? '' : 'IPv6 '}${WEIGHT_WORDS[by]}`
   return [`${formatAlignedPercent(lost)} of the ${who} of ${service} get no address (${types.join(' and ')})${also}`]
@@ -58,7 +60,7 @@ function withoutAddress({ moves }: PlanBody): readonly string[] {
 /** What may do harm, or does so at the next failure. */
 function doubts({ failingChecks, checks, losses, loads, orphans, sources }: PlanBody): readonly string[] {
   const orphaned = (kind: OrphanBody['kind']): number =>
-    new Set(orphans.flatMap((one) => (one.kind === kind ? one.name : []))).size
+    new Set(orphans.flatMap((orphan) => (orphan.kind === kind ? orphan.name : []))).size
   const lost = losses.map(({ of }) => of)
   return [
     ...counted(failingChecks, 'probe', 'failed'),
@@ -67,7 +69,7 @@ function doubts({ failingChecks, checks, losses, loads, orphans, sources }: Plan
     ...counted(orphaned('override'), 'override', 'orphaned'),
     ...counted(orphaned('list'), 'pool', 'with orphaned lists'),
     ...counted(orphaned('token'), 'token', 'orphaned'),
-    ...counted(loads.filter(isOver).length, 'site', 'over capacity'),
+    ...counted(loads.filter(isOverLimit).length, 'site', 'over capacity'),
     ...(lost.length > 0 ? [`the loss of ${formatList(lost, 4, 'or')} no longer survived`] : []),
   ]
 }
@@ -77,14 +79,14 @@ function shiftsText({ shifts, leftOut }: PlanBody): readonly string[] {
   if (largest === undefined) return []
   const { moved, service, site, isForAll } = largest
   const share = `${isForAll ? '' : 'up to '}${formatAlignedPercent(moved)}`
-  const more = new Set(shifts.map((one) => one.service)).size - 1
+  const more = new Set(shifts.map((shift) => shift.service)).size - 1
   const also = more === 0 ? '' : ` (and ${leftOut.shifts ? 'at least ' : ''}${formatCount(more, 'more service')})`
   return [`${share} of the clients of ${service} at ${site} move to another address there${also}`]
 }
 
 function movesText({ moves, names, knowsMoves }: PlanBody): string {
   // Clients that only lose their address were named before.
-  const largest = moves.find((one) => one.moves.length === 0 || one.moves.some(({ to }) => to !== null))
+  const largest = moves.find((move) => move.moves.length === 0 || move.moves.some(({ to }) => to !== null))
   if (largest === undefined) {
     const hasOthers = moves.length > 0 || names.some(({ change }) => change === 'removed')
     return `no ${hasOthers ? 'other ' : ''}clients ${knowsMoves ? 'move' : 'are known to move'} between sites`
@@ -108,6 +110,6 @@ function named(subjects: readonly string[], word: string, rest: string, leftOut 
 const SUBJECTS_MAX = 2
 
 /** Whether a site's load is over its limit after the change. */
-export function isOver({ after, limit }: PlannedLoadBody): boolean {
+export function isOverLimit({ after, limit }: PlannedLoadBody): boolean {
   return after !== null && limit !== null && after > limit
 }

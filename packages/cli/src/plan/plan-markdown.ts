@@ -2,23 +2,26 @@ import type { PlanBody } from '@windrose/api'
 import { visible } from '@windrose/terminal'
 import { planHeadline } from './plan-headline.ts'
 import { planSections } from './plan-sections.ts'
-import { LINES_MAX, remarks, sidesText } from './plan-text.ts'
+import { formatPlanSides, LINES_MAX, listPlanRemarks } from './plan-text.ts'
 
 /** Formats a plan as a comment for a pull request. Names, reasons and records are in code blocks, where nothing is markup. */
-export function planMarkdown(body: PlanBody): string {
+export function formatPlanMarkdown(body: PlanBody): string {
   const sections = planSections(body, LINES_MAX).flatMap(({ title, lines, leftOut }) => [
     `#### ${title}`,
     codeBlock('diff', [
-      ...lines.flatMap(({ mark, text, details = [] }) => [`${mark} ${text}`, ...details.map((one) => `    ${one}`)]),
+      ...lines.flatMap(({ mark, text, details = [] }) => [
+        `${mark} ${text}`,
+        ...details.map((detail) => `    ${detail}`),
+      ]),
       ...(leftOut > 0 ? [`  and ${leftOut} more`] : []),
     ]),
   ])
-  const foot = codeBlock('text', [sidesText(body), ...remarks(body)])
+  const foot = codeBlock('text', [formatPlanSides(body), ...listPlanRemarks(body)])
   return [HEADING, codeBlock('text', [planHeadline(body)]), ...sections, foot].join('\n\n')
 }
 
 /** Formats why there is no plan, as a comment for a pull request. */
-export function refusalMarkdown(lines: readonly string[]): string {
+export function formatRefusalMarkdown(lines: readonly string[]): string {
   return [HEADING, '**Refused.**', codeBlock('text', lines)].join('\n\n')
 }
 

@@ -12,9 +12,9 @@ import type {
 } from '@windrose/api'
 import { WEIGHT_WORDS } from '@windrose/messages'
 import { formatAlignedPercent, formatCount, formatLargeNumber, formatList } from '@windrose/text'
-import { rolloutTitle } from '../rollouts/rollout-lines.ts'
-import { formatSite, shareAt } from '../what-if/print-shares.ts'
-import { isOver } from './plan-headline.ts'
+import { formatRolloutTitle } from '../rollouts/rollout-lines.ts'
+import { formatShareAt, formatSiteLabel } from '../what-if/format-shares.ts'
+import { isOverLimit } from './plan-headline.ts'
 
 /** One difference. `!` marks danger, `-` what goes, `+` what comes, `~` what changes, `?` what is unknown. */
 export interface PlanLine {
@@ -68,7 +68,7 @@ function markOf(setting: string): PlanLine['mark'] {
 function undoneLine({ rollout, changes }: NonNullable<PlanBody['undoes']>): PlanLine {
   const from = rollout.origin === undefined ? '' : ` (from ${rollout.origin})`
   const details = [...changes.slice(0, UNDONE_MAX), ...(changes.length > UNDONE_MAX ? ['and more: see --json'] : [])]
-  return { mark: '!', text: `this undoes changes of ${rolloutTitle(rollout)}${from}`, details }
+  return { mark: '!', text: `this undoes changes of ${formatRolloutTitle(rollout)}${from}`, details }
 }
 
 const UNDONE_MAX = 5
@@ -129,14 +129,18 @@ function moveLine({
   const title = `${service}${service === serviceAfter ? '' : `, then ${serviceAfter}`} ${types.join(' and ')}`
   if (moved === 0) return { mark: '~', text: `${title}: 0 % of ${WEIGHT_WORDS[by]} move, but some other networks do` }
   const sites = [...new Set(moves.flatMap(({ from, to }) => [from, to]))]
-  const shares = sites.map((site) => `${formatSite(site)} ${shareAt(before, site)} -> ${shareAt(after, site)}`)
+  const shares = sites.map(
+    (site) => `${formatSiteLabel(site)} ${formatShareAt(before, site)} -> ${formatShareAt(after, site)}`,
+  )
   const from = countries.map(({ country, share }) => `${country} ${formatAlignedPercent(share)}`)
   return {
     mark: moves.some(({ to }) => to === null) ? '!' : '~',
     text: `${title}: ${formatAlignedPercent(moved)} of ${WEIGHT_WORDS[by]} move`,
     details: [
       ...firstOf(
-        moves.map((move) => `${formatSite(move.from)} -> ${formatSite(move.to)}: ${formatAlignedPercent(move.share)}`),
+        moves.map(
+          (move) => `${formatSiteLabel(move.from)} -> ${formatSiteLabel(move.to)}: ${formatAlignedPercent(move.share)}`,
+        ),
       ),
       ...(from.length > 0 ? [`most in ${from.join(', ')}${by === 'queries' ? ESTIMATE : ''}`] : []),
       `shares: ${formatList(shares, 8)}`,
@@ -162,9 +166,10 @@ function loadLine(load: PlannedLoadBody, isEstimate: boolean): PlanLine {
     value === null ? 'unknown' : unit === 'share' ? formatAlignedPercent(value) : formatLargeNumber(value)
   const words = unit === 'share' ? 'of all answers' : unit === 'queries' ? 'QPS' : unit
   const basis = isEstimate && after !== null && after !== before ? ESTIMATE : ''
-  const bound = limit === null ? '' : `, ${isOver(load) ? 'over the limit of' : 'limit'} ${formatLargeNumber(limit)}`
+  const bound =
+    limit === null ? '' : `, ${isOverLimit(load) ? 'over the limit of' : 'limit'} ${formatLargeNumber(limit)}`
   return {
-    mark: isOver(load) ? '!' : '~',
+    mark: isOverLimit(load) ? '!' : '~',
     text: `${site}: ${format(before)} -> ${format(after)} ${words}${bound}${basis}`,
   }
 }

@@ -1,7 +1,7 @@
 import type { PlanBody } from '@windrose/api'
 import { withForeignTexts } from '@windrose/terminal'
-import { planMarkdown } from './plan-markdown.ts'
-import { planSummary, planText } from './plan-text.ts'
+import { formatPlanMarkdown } from './plan-markdown.ts'
+import { formatPlan, planSummary } from './plan-text.ts'
 import { planFailures } from './plan-verb.ts'
 
 const side = { file: 'a.yaml', revision: '1', verdicts: 'present' } as const
@@ -54,7 +54,7 @@ const FULL: PlanBody = {
 }
 
 test('a plan prints each kind of difference, the most dangerous first', () => {
-  expect(planText(FULL).split('\n').slice(1).join('\n')).toBe(`
+  expect(formatPlan(FULL).split('\n').slice(1).join('\n')).toBe(`
 Names
   - old.test. is no longer steered (was web)
 
@@ -85,7 +85,7 @@ Settings
   + sites.sin added
 
 Plan: 1 name removed (old.test.); 1 probe failed; 1 check not run in full; 1 site over capacity; the loss of iad no longer survived; 25.0 % of the recent queries of web move.`)
-  expect(planText(EMPTY)).toMatch(/overrides\n\nNo changes\.$/)
+  expect(formatPlan(EMPTY)).toMatch(/overrides\n\nNo changes\.$/)
 })
 
 test('a summary has at most 20 short lines, and counts the rest', () => {
@@ -102,13 +102,13 @@ test('orphans are in every form of a plan, but the summary, which all readers se
   const body = { ...EMPTY, changed: true, orphans }
   const headline =
     'Plan: 1 override orphaned; 1 pool with orphaned lists; 1 token orphaned; no clients move between sites.'
-  expect(planText(body)).toContain(`Orphans\n  ! the drain\n  ! the list\n  ! token "ci"\n\n${headline}`)
-  expect(planMarkdown(body)).toContain('#### Orphans\n\n```diff\n! the drain\n! the list\n! token "ci"\n```')
+  expect(formatPlan(body)).toContain(`Orphans\n  ! the drain\n  ! the list\n  ! token "ci"\n\n${headline}`)
+  expect(formatPlanMarkdown(body)).toContain('#### Orphans\n\n```diff\n! the drain\n! the list\n! token "ci"\n```')
   expect(planSummary(body)).toEqual([headline, '! the drain', '! the list'])
 })
 
 test('text of users cannot leave its code block in Markdown', () => {
-  const markdown = planMarkdown(withForeignTexts({ ...EMPTY, changed: true, settings: ['a\n```\n@all <b>'] }))
+  const markdown = formatPlanMarkdown(withForeignTexts({ ...EMPTY, changed: true, settings: ['a\n```\n@all <b>'] }))
   expect(markdown).toContain('````diff\n~ a\\n```\\n@all <b>\n````\n')
 })
 
@@ -131,6 +131,6 @@ test('a plan names all teams whose files have a removed site, also those whose w
     message,
   })
   const warnings = [...[...'aaaaabcdef'].map((team) => warningOf(team)), warningOf('g', 'is not used')]
-  expect(planText({ ...EMPTY, warnings })).toContain('their next apply fails: a, b, c, d, e, f\n')
-  expect(planText({ ...EMPTY, warnings: warnings.slice(-1) })).not.toContain('teams')
+  expect(formatPlan({ ...EMPTY, warnings })).toContain('their next apply fails: a, b, c, d, e, f\n')
+  expect(formatPlan({ ...EMPTY, warnings: warnings.slice(-1) })).not.toContain('teams')
 })

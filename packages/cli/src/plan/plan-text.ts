@@ -5,11 +5,15 @@ import { planHeadline } from './plan-headline.ts'
 import { type PlanLine, planSections } from './plan-sections.ts'
 
 /** Formats a plan for a terminal: only what differs, the most dangerous first. */
-export function planText(body: PlanBody): string {
+export function formatPlan(body: PlanBody): string {
   const sections = planSections(body, LINES_MAX).map(({ title, lines, leftOut }) =>
     [paint('bold', title), ...lines.flatMap(lineText), ...(leftOut > 0 ? [`  and ${leftOut} more`] : [])].join('\n'),
   )
-  return [sidesText(body), ...sections, [...remarks(body), paint('bold', planHeadline(body))].join('\n')].join('\n\n')
+  return [
+    formatPlanSides(body),
+    ...sections,
+    [...listPlanRemarks(body), paint('bold', planHeadline(body))].join('\n'),
+  ].join('\n\n')
 }
 
 /** The lines of each kind that are printed; `--json` has more. */
@@ -21,17 +25,17 @@ function lineText({ mark, text, details = [] }: PlanLine): readonly string[] {
 }
 
 /** What was compared with what. */
-export function sidesText({ before, after }: PlanBody): string {
+export function formatPlanSides({ before, after }: PlanBody): string {
   const health = before.verdicts === 'present' ? 'current health and overrides' : 'every endpoint up'
   return `${before.file}, revision ${before.revision} -> ${after.file}, revision ${after.revision}; ${health}`
 }
 
 /** The warnings of the candidate, and what the plan does not show. */
-export function remarks({ warnings, notes }: PlanBody): readonly string[] {
+export function listPlanRemarks({ warnings, notes }: PlanBody): readonly string[] {
   const more = warnings.length - WARNINGS_MAX
   const teams = teamsWithRemovedSites(warnings).join(', ')
   return [
-    ...warnings.slice(0, WARNINGS_MAX).map((warning) => `warning: ${problemText(warning)}`),
+    ...warnings.slice(0, WARNINGS_MAX).map((warning) => `warning: ${formatProblemLine(warning)}`),
     ...(more > 0 ? [`and ${more} more warnings: --json lists all`] : []),
     ...(teams === ''
       ? []
@@ -43,7 +47,7 @@ export function remarks({ warnings, notes }: PlanBody): readonly string[] {
 const WARNINGS_MAX = 5
 
 /** A problem of a file in one line. */
-export function problemText({ file, line, column, message, hint }: ProblemBody): string {
+export function formatProblemLine({ file, line, column, message, hint }: ProblemBody): string {
   return `${file}:${line}:${column}: ${message}${hint === undefined ? '' : ` (${hint})`}`
 }
 

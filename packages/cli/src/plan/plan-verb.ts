@@ -15,8 +15,8 @@ import { fromConfiguration } from '../what-if/from-configuration.ts'
 import { advisingTeam } from './advise-team.ts'
 import { askPlan, askTeamPlan, packTeamFiles } from './ask-plan.ts'
 import { FolderHistory } from './outdated-folder.ts'
-import { planMarkdown, refusalMarkdown } from './plan-markdown.ts'
-import { planText, problemText } from './plan-text.ts'
+import { formatPlanMarkdown, formatRefusalMarkdown } from './plan-markdown.ts'
+import { formatPlan, formatProblemLine } from './plan-text.ts'
 
 /** `windrose plan FILE`. Returns the exit code: `refused` if a check would fail, a chain of trust would break, or the plan is over a limit of the options. */
 export async function plan(input: InputOf<typeof PLAN>): Promise<ExitCode> {
@@ -24,7 +24,7 @@ export async function plan(input: InputOf<typeof PLAN>): Promise<ExitCode> {
   progress('planning')
   const body = await makePlan(client, input)
   if (input.json === true) printJson(body)
-  else print(input.markdown === true ? planMarkdown(body) : planText(body))
+  else print(input.markdown === true ? formatPlanMarkdown(body) : formatPlan(body))
   const failures = planFailures(body, input)
   for (const failure of failures) printNote(failure)
   return failures.length === 0 ? ExitCode.done : ExitCode.refused
@@ -53,7 +53,7 @@ async function makePlan(client: ControlClient, input: InputOf<typeof PLAN>): Pro
   const current = input.current ?? input.against
   // A pull request gets its comment even if there is no plan.
   const report = (error: Error): never => {
-    if (input.markdown === true) print(refusalMarkdown(reasonsOf(error)))
+    if (input.markdown === true) print(formatRefusalMarkdown(reasonsOf(error)))
     if (!(error instanceof ConfigurationRefused)) throw error
     // Plans run in pipelines, whose logs many people read, and a line of the file may have a secret.
     throw new ConfigurationRefused(
@@ -105,7 +105,8 @@ async function readHistory(
 }
 
 function reasonsOf(error: Error): readonly string[] {
-  const found = error instanceof ConfigurationRefused ? error.problems.map((one) => ({ ...one, ...one.position })) : []
+  const found =
+    error instanceof ConfigurationRefused ? error.problems.map((problem) => ({ ...problem, ...problem.position })) : []
   const problems = error instanceof FilesRefused ? error.problems : found
-  return withForeignTexts([...problems.map(problemText), error.message])
+  return withForeignTexts([...problems.map(formatProblemLine), error.message])
 }

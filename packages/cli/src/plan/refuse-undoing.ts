@@ -4,8 +4,8 @@ import type { PlanBody, RolloutsBody } from '@windrose/api'
 import { CommandFailure, userName } from '@windrose/terminal'
 import { printableText } from '@windrose/text'
 import { type LocalServer, placeOf } from '../config/find-own-file.ts'
-import { rolloutTitle } from '../rollouts/rollout-lines.ts'
-import { commitOf, commitTimeOf, hasCommit, isShallow } from './git-history.ts'
+import { formatRolloutTitle } from '../rollouts/rollout-lines.ts'
+import { commitOf, commitTimeOf, hasCommit, isShallowClone } from './git-history.ts'
 
 /** A file of this machine as a rollout records it: `HOST:PATH`, and `@COMMIT` if git has the file as it is. */
 export function originOf(file: string): string {
@@ -38,7 +38,7 @@ export function isOwnChange({ rollout, caller = userName() }: AuthoredChange, fi
   if (commit === undefined) return isSamePath
   if (hasCommit(file, commit)) return true
   // A shallow clone lacks its history. But a job that is run again has a commit from before the rollout, and a revert a later one.
-  return isSamePath && isShallow(file) && commitTimeOf(file) > Date.parse(rollout.startedAt)
+  return isSamePath && isShallowClone(file) && commitTimeOf(file) > Date.parse(rollout.startedAt)
 }
 
 function formatPlace(file: string): string {
@@ -68,12 +68,12 @@ export function refuseUndoing({ fleetFile, pulled, isCopy, since }: OwnFile, { h
     )
   )
     return
-  const origin = sources.find((one) => one.origin !== undefined)?.origin
+  const origin = sources.find((rollout) => rollout.origin !== undefined)?.origin
   const pull = isCopy
     ? `"windrose config pull ${dirname(fleetFile)}" first, and edit the file again`
     : '"windrose config pull FOLDER" first, and edit and apply the files in that folder'
   throw new CommandFailure(
     `not applied: ${fleetFile} belongs to a server, and would undo what came from ${origin ?? 'elsewhere'} ` +
-      `(${rolloutTitle(inForce)}). Run ${pull}; or add --force`,
+      `(${formatRolloutTitle(inForce)}). Run ${pull}; or add --force`,
   )
 }

@@ -1,5 +1,5 @@
 import { ControlClient } from '../client/control-client.ts'
-import { chooseListener, findNameServer, readServer } from './find-name-server.ts'
+import { chooseListener, findNameServer, readNameServer } from './find-name-server.ts'
 
 afterEach(() => jest.restoreAllMocks())
 
@@ -10,7 +10,7 @@ test.each([
   ['127.0.0.1 [::]:53 0.0.0.0:54', '192.0.2.1', '192.0.2.1:54'],
   ['127.0.0.1 192.0.2.53', '192.0.2.1', '192.0.2.53'],
 ])('a server that listens on %s, with its API at %s, is asked at %s', (listen, host, expected) => {
-  expect(chooseListener(listen.split(' ').map(readServer), host)).toEqual(readServer(expected))
+  expect(chooseListener(listen.split(' ').map(readNameServer), host)).toEqual(readNameServer(expected))
 })
 
 test('the loopback address of a server on another machine is not asked here', async () => {

@@ -18,7 +18,7 @@ export async function findNameServer(options: ApiOptions): Promise<FoundNameServ
     api = new URL(await client.server())
     const { listen } = await client.call('GET /api/v1/status', { endpoints: 'off' })
     const { address } = await lookup(api.hostname.replace(/^\[|\]$/g, ''))
-    const server = chooseListener(listen.map(readServer), address)
+    const server = chooseListener(listen.map(readNameServer), address)
     if (server !== undefined) return server
   } catch (error) {
     return {
@@ -46,7 +46,7 @@ export function chooseListener(listeners: readonly ServerAddress[], host: string
 }
 
 /** Reads `ADDRESS:PORT`, or an address for port 53. Throws a CommandFailure if it is neither. */
-export function readServer(text: string): FoundNameServer {
+export function readNameServer(text: string): FoundNameServer {
   const read = readServerAddress(text)
   if (read !== undefined) return { address: read.address, port: read.port }
   throw new CommandFailure(

@@ -5,7 +5,7 @@ import { CommandFailure, ExitCode, print, printJson } from '@windrose/terminal'
 import type { InputOf } from '../verbs/define-verb.ts'
 import type { QUERY } from '../verbs/inspect.ts'
 import { extendedErrorsOf, formatExtendedError } from './extended-errors.ts'
-import { findNameServer, readServer } from './find-name-server.ts'
+import { findNameServer, readNameServer } from './find-name-server.ts'
 
 /** `windrose query`: a small dig. Asks one question and prints the answer, with the scope of the client subnet. */
 export async function query(input: InputOf<typeof QUERY>): Promise<void> {
@@ -24,7 +24,7 @@ export async function query(input: InputOf<typeof QUERY>): Promise<void> {
       ExitCode.usage,
     )
   }
-  const { doubt, ...server } = input.server === undefined ? await findNameServer(input) : readServer(input.server)
+  const { doubt, ...server } = input.server === undefined ? await findNameServer(input) : readNameServer(input.server)
   const question = { ...server, qname, qtype, tcp: input.tcp ?? false, client, timeoutMs: 5000 }
   const message = await askServer(question).catch((error: Error) => {
     throw new CommandFailure([error.message, ...(doubt === undefined ? [] : [doubt])].join('; '), ExitCode.unreachable)

@@ -6,7 +6,7 @@ import type { RolloutsBody } from '@windrose/api'
  */
 export function ownerView(fleet: RolloutsBody, team: string | undefined): RolloutsBody {
   const { heads, lost } = fleet
-  const own = fleet.rollouts.filter((one) => one.team === team)
+  const own = fleet.rollouts.filter((rollout) => rollout.team === team)
   if (heads === undefined && team === undefined && own.length === fleet.rollouts.length) return fleet
   const ofPlatform = heads === undefined ? fleet.head : heads.platform
   const isOthersTurn = fleet.rollouts.some(
@@ -16,11 +16,11 @@ export function ownerView(fleet: RolloutsBody, team: string | undefined): Rollou
     ...fleet,
     head: team === undefined ? ofPlatform : (new Map(Object.entries(heads?.teams ?? {})).get(team) ?? null),
     settled: fleet.settled || isOthersTurn,
-    lost: lost.filter((id) => own.some((one) => one.id === id)),
-    rollouts: own.map((one) => ({
-      ...one,
-      content: one.ownContent ?? one.content,
-      parent: one.previous === undefined ? one.parent : one.previous,
+    lost: lost.filter((id) => own.some((rollout) => rollout.id === id)),
+    rollouts: own.map((rollout) => ({
+      ...rollout,
+      content: rollout.ownContent ?? rollout.content,
+      parent: rollout.previous === undefined ? rollout.parent : rollout.previous,
     })),
   }
 }

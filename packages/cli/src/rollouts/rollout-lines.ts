@@ -2,7 +2,7 @@ import type { RolloutBody } from '@windrose/api'
 import { foreignLines } from '@windrose/terminal'
 
 /** Formats the title of a rollout: `apply 3f2a829e by alice: new site`. */
-export function rolloutTitle({
+export function formatRolloutTitle({
   kind,
   id,
   team,

@@ -5,11 +5,11 @@ import { findExposure } from '@windrose/system'
 import { CommandFailure, ExitCode, interruptible } from '@windrose/terminal'
 import type { InputOf } from '../verbs/define-verb.ts'
 import type { AGENT } from '../verbs/start.ts'
-import { saveMemory } from './save-memory.ts'
+import { limitProcessMemory } from './save-memory.ts'
 
 /** Runs an agent until a signal ends it. */
 export async function agent(input: InputOf<typeof AGENT>): Promise<void> {
-  await saveMemory('agent')
+  await limitProcessMemory('agent')
   const { store, username, passwordFile, caFile, certFile, keyFile, serverName, keys, signingKey, control } = input
   const { sentinelUsername, sentinelPasswordFile } = input
   const login = { username, passwordFile, sentinelUsername, sentinelPasswordFile }

@@ -1,5 +1,5 @@
 import { MAIL_MS_MAX } from '@windrose/core'
-import { CommandFailure, ExitCode, print, printJson, printNote, table } from '@windrose/terminal'
+import { CommandFailure, ExitCode, formatColumns, print, printJson, printNote } from '@windrose/terminal'
 import { clientOf } from '../client/api-options.ts'
 import { chooseTeam } from '../client/choose-team.ts'
 import type { InputOf } from '../verbs/define-verb.ts'
@@ -42,7 +42,7 @@ export async function testReceivers(input: InputOf<typeof NOTIFY_TEST>): Promise
         skipped: 'skipped: run it with --commands',
       }[result],
     ])
-    print(table(['RECEIVER', 'FORMAT', 'RESULT'], rows))
+    print(formatColumns(['RECEIVER', 'FORMAT', 'RESULT'], rows))
     print(`${server}: ${accepted.length} of ${receivers.length} accepted the test`)
     if (hold === 0 && accepted.some(({ format }) => format === 'alertmanager' || format === 'pagerduty'))
       printNote('note: the alert was resolved at once; to let it reach a phone, add --hold 60')

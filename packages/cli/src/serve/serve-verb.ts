@@ -5,14 +5,14 @@ import { shrinkHeapSoon, yieldHelpers } from '@windrose/system'
 import { CommandFailure, ExitCode } from '@windrose/terminal'
 import type { InputOf } from '../verbs/define-verb.ts'
 import type { SERVE } from '../verbs/start.ts'
-import { saveMemory } from './save-memory.ts'
+import { limitProcessMemory } from './save-memory.ts'
 
 /**
  * Starts the server and resolves when it answers. From then on it is controlled by signals. If it cannot start, throws a
  * CommandFailure with the documented exit code.
  */
 export async function serve(input: InputOf<typeof SERVE>): Promise<void> {
-  await saveMemory('serve')
+  await limitProcessMemory('serve')
   await yieldHelpers()
   const log = createLog()
   const { config: configFile, listen, transport, takeover = false } = input

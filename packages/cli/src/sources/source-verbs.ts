@@ -1,9 +1,18 @@
 import type { SourceListBody } from '@windrose/api'
 import { shownVerdict } from '@windrose/messages'
-import { age, CommandFailure, ExitCode, print, printJson, printNote, table, userName } from '@windrose/terminal'
+import {
+  CommandFailure,
+  ExitCode,
+  formatAgeBetween,
+  formatColumns,
+  print,
+  printJson,
+  printNote,
+  userName,
+} from '@windrose/terminal'
 import { parseEndpointId, parseEndpointLabel, serviceOfId } from '@windrose/text'
 import { clientOf } from '../client/api-options.ts'
-import { formatTime, readDurationOption } from '../times.ts'
+import { formatUtcTime, readDurationOption } from '../times.ts'
 import type { ENDPOINT_ADD, ENDPOINT_LIST, ENDPOINT_REMOVE, SOURCE_LIST, SOURCE_RETIRE } from '../verbs/change.ts'
 import type { InputOf } from '../verbs/define-verb.ts'
 
@@ -13,10 +22,20 @@ export async function listSources(input: InputOf<typeof SOURCE_LIST>): Promise<v
   const { lists, now } = await client.call('GET /api/v1/sources')
   const rows = lists.map((list) => {
     const { service, site, source, endpoints, listedAt, author } = list
-    return [`${service}/${site}`, source, String(endpoints.length), age(listedAt, now), author, noteOn(list, now)]
+    return [
+      `${service}/${site}`,
+      source,
+      String(endpoints.length),
+      formatAgeBetween(listedAt, now),
+      author,
+      noteOn(list, now),
+    ]
   })
   if (input.json) printJson(lists)
-  else print(rows.length === 0 ? 'no sources' : table(['POOL', 'SOURCE', 'ENDPOINTS', 'AGE', 'AUTHOR', 'NOTE'], rows))
+  else
+    print(
+      rows.length === 0 ? 'no sources' : formatColumns(['POOL', 'SOURCE', 'ENDPOINTS', 'AGE', 'AUTHOR', 'NOTE'], rows),
+    )
 }
 
 function noteOn({ endpoints, expiresAt, staleAt, failure }: SourceListBody, now: string): string {
@@ -24,8 +43,8 @@ function noteOn({ endpoints, expiresAt, staleAt, failure }: SourceListBody, now:
   return [
     ...(failure === undefined ? [] : [`failed: ${failure}`]),
     ...(staleAt !== undefined && staleAt <= now ? ['stale'] : []),
-    ...(held.length === 0 ? [] : [`${held.length} held until ${formatTime(held[0]!)}`]),
-    ...(expiresAt === undefined ? [] : [`expires ${formatTime(expiresAt)}`]),
+    ...(held.length === 0 ? [] : [`${held.length} held until ${formatUtcTime(held[0]!)}`]),
+    ...(expiresAt === undefined ? [] : [`expires ${formatUtcTime(expiresAt)}`]),
   ].join('; ')
 }
 
@@ -69,7 +88,7 @@ export async function addEndpoint(input: InputOf<typeof ENDPOINT_ADD>): Promise<
     if (json) printJson(body)
     throw new CommandFailure(`${ignored}. It stays listed, and serves once that has changed`)
   }
-  const until = body.expiresAt === undefined ? '' : ` until ${formatTime(body.expiresAt)}`
+  const until = body.expiresAt === undefined ? '' : ` until ${formatUtcTime(body.expiresAt)}`
   if (json) printJson(body)
   else print(`${body.added.length > 0 ? 'added' : 'renewed'} ${id}${until}`)
   for (const warning of body.warnings) printNote(`warning: ${warning}`)
@@ -110,7 +129,7 @@ interface ListedEndpoint {
 }
 
 /** `windrose endpoint list`: the endpoints of the configuration and of all sources. */
-export async function listEndpoints(input: InputOf<typeof ENDPOINT_LIST>): Promise<void> {
+export async function showEndpoints(input: InputOf<typeof ENDPOINT_LIST>): Promise<void> {
   const client = clientOf(input)
   const { pool, json } = input
   const service = pool && serviceOfId(pool)
@@ -119,9 +138,9 @@ export async function listEndpoints(input: InputOf<typeof ENDPOINT_LIST>): Promi
     client.call('GET /api/v1/sources', { service }),
   ])
   const statuses = new Map(
-    endpoints.map((one) => [
-      `${one.id} ${one.source}`,
-      [json ? one.verdict : shownVerdict(one), ...one.flags].join(' '),
+    endpoints.map((endpoint) => [
+      `${endpoint.id} ${endpoint.source}`,
+      [json ? endpoint.verdict : shownVerdict(endpoint), ...endpoint.flags].join(' '),
     ]),
   )
   const configured = endpoints.flatMap(({ id, weight, source }): ListedEndpoint | [] =>
@@ -139,8 +158,11 @@ export async function listEndpoints(input: InputOf<typeof ENDPOINT_LIST>): Promi
     .sort((a, b) => a.id.localeCompare(b.id, 'en', { numeric: true }))
   const rows = listed.map(({ id, status, weight, source, expiresAt }) => [
     ...[id, status, String(weight), source ?? 'configuration'],
-    expiresAt === null ? '-' : formatTime(expiresAt),
+    expiresAt === null ? '-' : formatUtcTime(expiresAt),
   ])
   if (json) printJson(listed)
-  else print(rows.length === 0 ? 'no endpoints' : table(['ENDPOINT', 'STATUS', 'WEIGHT', 'SOURCE', 'EXPIRES'], rows))
+  else
+    print(
+      rows.length === 0 ? 'no endpoints' : formatColumns(['ENDPOINT', 'STATUS', 'WEIGHT', 'SOURCE', 'EXPIRES'], rows),
+    )
 }

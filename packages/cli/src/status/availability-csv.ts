@@ -1,5 +1,5 @@
 import type { AvailabilityBody } from '@windrose/api'
-import { formatDay } from './availability-range.ts'
+import { formatReportDay } from './availability-range.ts'
 
 const HEADINGS = [
   'service',
@@ -16,18 +16,18 @@ const HEADINGS = [
 
 /** A line of headings, and one for each service. A figure that the server does not have is an empty cell. */
 export function formatCsv({ from, to, services }: AvailabilityBody): string {
-  const days = [Date.parse(from), Date.parse(to) - 1].map(formatDay)
-  const rows = services.map((one) => [
-    textCell(one.service),
+  const days = [Date.parse(from), Date.parse(to) - 1].map(formatReportDay)
+  const rows = services.map((service) => [
+    textCell(service.service),
     ...days,
-    percentCell(one.availability),
+    percentCell(service.availability),
     // Seconds have at most three decimals, so none is printed with an exponent.
-    one.lostSeconds,
-    one.lastResortSeconds,
-    one.measuredSeconds,
-    one.noDataSeconds,
-    one.announcedSeconds,
-    one.announcedLostSeconds,
+    service.lostSeconds,
+    service.lastResortSeconds,
+    service.measuredSeconds,
+    service.noDataSeconds,
+    service.announcedSeconds,
+    service.announcedLostSeconds,
   ])
   return [HEADINGS, ...rows].map((cells) => cells.join(',')).join('\n')
 }

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { CommandFailure } from '@windrose/terminal'
 import fc from 'fast-check'
-import { formatDay, readRange } from './availability-range.ts'
+import { formatReportDay, readRange } from './availability-range.ts'
 
 const NOW = Date.parse('2028-03-09T12:00:00Z')
 const read = (options) => readRange({ since: '30d', ...options }, NOW)
@@ -45,7 +45,7 @@ test('any text is refused, or begins on the day that it names', async () => {
     fc.property(fc.constantFrom('month', 'from'), text, (option, given) => {
       try {
         const { from, note } = read({ [option]: given })
-        assert.ok(note !== undefined || (formatDay(from).startsWith(given) && from % 86_400_000 === 0))
+        assert.ok(note !== undefined || (formatReportDay(from).startsWith(given) && from % 86_400_000 === 0))
       } catch (error) {
         if (!(error instanceof CommandFailure)) throw error
       }

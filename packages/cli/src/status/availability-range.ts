@@ -11,7 +11,7 @@ export interface RangeOptions {
 }
 
 /** The time of a report, in epoch milliseconds. Without `to`, it lasts until now. */
-export interface Range {
+export interface ReportRange {
   readonly from: number
   readonly to?: number
   /** Says how the report differs from what was asked. */
@@ -22,7 +22,7 @@ const DAY_MS = 86_400_000
 const DAYS_KEPT = 400
 
 /** The time that `windrose availability` reports on. The history has days in UTC, so dates are in UTC too. Throws a CommandFailure. */
-export function readRange({ since, month, from, to }: RangeOptions, now: number): Range {
+export function readRange({ since, month, from, to }: RangeOptions, now: number): ReportRange {
   if (month !== undefined) {
     const first = readDay('--month', month, `${month}-01`, 'a month such as 2026-03')
     const next = new Date(first).setUTCMonth(new Date(first).getUTCMonth() + 1)
@@ -40,13 +40,13 @@ export function readRange({ since, month, from, to }: RangeOptions, now: number)
 }
 
 /** Formats the day (UTC) of a time in epoch milliseconds: `2026-03-09`. */
-export function formatDay(time: number): string {
+export function formatReportDay(time: number): string {
   return new Date(time).toISOString().slice(0, 10)
 }
 
 const DATE = 'a date such as 2026-03-01'
 
-function readSince(since: string, now: number): Range {
+function readSince(since: string, now: number): ReportRange {
   if (/^\d{4}-\d\d/.test(since))
     throw refusal(`--since ${since}: expected a duration such as 30d; for a date use --from, and for a month --month`)
   const sinceMs = readDurationOption('--since', since)
@@ -64,10 +64,10 @@ function readDay(option: string, given: string, date: string, expected: string):
 }
 
 /** `start` and `end` are the options that have set the two ends. */
-function checkRange(range: Range, start: string, end: string, now: number): Range {
+function checkRange(range: ReportRange, start: string, end: string, now: number): ReportRange {
   const oldest = (Math.floor(now / DAY_MS) - DAYS_KEPT + 1) * DAY_MS
-  const kept = `servers keep ${DAYS_KEPT} days, from ${formatDay(oldest)} on`
-  if (range.from > now) throw refusal(`${start}: this is in the future; in UTC, today is ${formatDay(now)}`)
+  const kept = `servers keep ${DAYS_KEPT} days, from ${formatReportDay(oldest)} on`
+  if (range.from > now) throw refusal(`${start}: this is in the future; in UTC, today is ${formatReportDay(now)}`)
   if ((range.to ?? now) <= oldest) throw refusal(`${end}: this is too long ago; ${kept}`)
   return range.from < oldest ? { ...range, from: oldest, note: `${kept}, so the report begins there` } : range
 }

@@ -1,6 +1,6 @@
 import { withSurroundings } from '@windrose/terminal'
 import { capture } from '../../../terminal/src/testing/capture.ts'
-import { compareServers } from './compare-servers.ts'
+import { compareConfigurations } from './compare-servers.ts'
 import { showStatus } from './show-status.ts'
 
 jest.mock('node:timers/promises', () => ({ setTimeout: async () => undefined }))
@@ -22,7 +22,7 @@ async function compare(statusAt, json = false): Promise<[number, string]> {
     return { servers: [OWN, ...others], stores: [{ up: true }], config: { revision: 'new' }, ...more }
   }
   const [given, captured] = capture()
-  const code = await withSurroundings(given, () => compareServers({ call }, json))
+  const code = await withSurroundings(given, () => compareConfigurations({ call }, json))
   return [code, captured.stdout.trim()]
 }
 

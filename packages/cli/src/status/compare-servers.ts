@@ -3,12 +3,12 @@ import { ExitCode, pause, print, printJson, progress } from '@windrose/terminal'
 import type { ControlClient } from '../client/control-client.ts'
 
 /** `windrose status --same-config`. Returns `refused` if a server differs, or else `unreachable` if one could not be compared. */
-export async function compareServers(client: ControlClient, json: boolean): Promise<ExitCode> {
+export async function compareConfigurations(client: ControlClient, json: boolean): Promise<ExitCode> {
   progress('waiting for new heartbeats of the other servers')
   const { status, heard } = await awaitHeartbeats(client)
   const { servers, stores, unheardServers = [], config } = status
   const differing = heard.filter(({ sameConfig }) => sameConfig === false).map(nameOf)
-  const silent = servers.filter((one) => !heard.includes(one)).map(nameOf)
+  const silent = servers.filter((server) => !heard.includes(server)).map(nameOf)
   const unknown = [...silent, ...unheardServers]
   const isComplete = unknown.length === 0 && heard.length > 1
   const same = differing.length > 0 ? false : isComplete || null
@@ -31,7 +31,7 @@ export async function compareServers(client: ControlClient, json: boolean): Prom
 export function differenceLines(servers: readonly KnownServerBody[]): readonly string[] {
   return servers
     .filter(({ sameConfig }) => sameConfig === false)
-    .map((one) => `server ${nameOf(one)} has configuration ${one.revision}, this one ${servers[0]!.revision}`)
+    .map((server) => `server ${nameOf(server)} has configuration ${server.revision}, this one ${servers[0]!.revision}`)
 }
 
 /**
@@ -46,10 +46,11 @@ async function awaitHeartbeats(
   for (let waitedMs = 0; ; waitedMs += POLL_MS) {
     const status = await client.call('GET /api/v1/status', { endpoints: 'off' })
     const { servers, stores, unheardServers } = status
-    for (const one of servers)
-      if (one.heartbeat !== null) heartbeats.set(nameOf(one), new Set(heartbeats.get(nameOf(one))).add(one.heartbeat))
+    for (const server of servers)
+      if (server.heartbeat !== null)
+        heartbeats.set(nameOf(server), new Set(heartbeats.get(nameOf(server))).add(server.heartbeat))
     const heard = servers.filter(
-      (one, index) => index === 0 || (one.heartbeat !== null && heartbeats.get(nameOf(one))!.size > 2),
+      (server, index) => index === 0 || (server.heartbeat !== null && heartbeats.get(nameOf(server))!.size > 2),
     )
     const isComplete = heard.length === servers.length && heard.length > 1 && unheardServers === undefined
     if (isComplete || stores.length === 0 || waitedMs >= WAIT_MS) return { status, heard }

@@ -1,11 +1,11 @@
 import type { IncidentBody } from '@windrose/api'
 import {
   departuresOf,
-  extentWords,
-  incidentText,
+  formatExtent,
+  formatIncident,
+  formatRerouted,
   largestMove,
   outagesOf,
-  reroutedWords,
   stagesOf,
   WEIGHT_WORDS,
 } from '@windrose/messages'
@@ -16,20 +16,21 @@ import { formatFirst } from '@windrose/text'
  * Formats an incident with one move for all its services: `site fra is down for web, api: timeout; up to 25 % of a service's recent queries
  * go to iad, sin`.
  */
-export function incidentLine(incident: IncidentBody): string {
+export function formatIncidentLine(incident: IncidentBody): string {
   const moves = incident.services
     .flatMap((service) => largestMove({ services: [service] }) ?? [])
     .filter(({ moved }) => moved.length > 0)
-  if (incident.upAt !== null || moves.length < 2) return incidentText(incident)
+  if (incident.upAt !== null || moves.length < 2) return formatIncident(incident)
   // One figure cannot stand for clients that get another site and for clients that get none.
-  if (new Set(moves.flatMap(({ moved }) => moved.map(({ to }) => to === null))).size > 1) return incidentText(incident)
+  if (new Set(moves.flatMap(({ moved }) => moved.map(({ to }) => to === null))).size > 1)
+    return formatIncident(incident)
   const services = incident.services.map(({ weighted: _, ...service }) => service)
   const { by } = largestMove(incident)!
   const shares = moves.filter((move) => move.by === by).map(({ share }) => Math.round(share * 100))
   const share = `${new Set(shares).size > 1 ? 'up to ' : ''}${shares.reduce((a, b) => Math.max(a, b))} %`
   const sites = [...new Set(moves.flatMap(({ moved }) => moved.flatMap(({ to }) => to ?? [])))]
   const go = sites.length > 0 ? `go to ${sites.join(', ')}` : 'get no answer'
-  return `${incidentText({ ...incident, services })}; ${share} of a service's ${WEIGHT_WORDS[by]} ${go}`
+  return `${formatIncident({ ...incident, services })}; ${share} of a service's ${WEIGHT_WORDS[by]} ${go}`
 }
 
 /** The command that prints the report of an incident. */
@@ -60,8 +61,8 @@ export function incidentRows(
   const but = unserved.length === 0 ? '' : `; clients of ${formatFirst(unserved, 5)} had no healthy address`
   const hasStayed = incident.services.every(({ leftAt }) => leftAt === null)
   return [
-    [downAt, paint('red', incidentLine({ ...incident, services, upAt: null })), reportHint(incident)],
-    ...later.map((stage) => [stage.at, paint('red', `site ${site} ${extentWords(stage)}`)] as const),
+    [downAt, paint('red', formatIncidentLine({ ...incident, services, upAt: null })), reportHint(incident)],
+    ...later.map((stage) => [stage.at, paint('red', `site ${site} ${formatExtent(stage)}`)] as const),
     // The time of a server is that of its first service. The others follow as their checks fail.
     ...servers.flatMap(({ server, answersChangedAt }): [string, string][] => {
       if (answersChangedAt !== null)
@@ -71,7 +72,7 @@ export function incidentRows(
     ...departuresOf(incident).map(
       ({ at, services: left }) => [at, `${failed} left the answers of ${formatFirst(left, 5)}`] as const,
     ),
-    ...moves.map((one) => [one.from, `site ${site}: ${reroutedWords(rerouted!.service, one)}`] as const),
+    ...moves.map((period) => [period.from, `site ${site}: ${formatRerouted(rerouted!.service, period)}`] as const),
     ...(hasStayed || recoveredAt < Date.parse(cachesExpireAt)
       ? []
       : [[cachesExpireAt, `last cached answers with ${failed} expire${but}`] as const]),
@@ -79,13 +80,14 @@ export function incidentRows(
       [since, paint('yellow', `site ${name} is over capacity`)],
       ...(until === null ? [] : [[until, `site ${name} is within capacity again`] as [string, string]]),
     ]),
-    ...(isOver ? [[upAt, incidentText(incident)] as const] : []),
+    ...(isOver ? [[upAt, formatIncident(incident)] as const] : []),
   ]
 }
 
 /** One period for each site, from the first to the last: a site at its limit may be full many times in a minute. */
 function periods(full: IncidentBody['full']): IncidentBody['full'] {
   const bySite = new Map<string, IncidentBody['full'][number]>()
-  for (const one of full) bySite.set(one.site, { ...one, since: bySite.get(one.site)?.since ?? one.since })
+  for (const period of full)
+    bySite.set(period.site, { ...period, since: bySite.get(period.site)?.since ?? period.since })
   return [...bySite.values()]
 }

@@ -1,9 +1,9 @@
 import type { AvailabilityBody } from '@windrose/api'
-import { availabilityWords, estimateWords, secondsWords } from '@windrose/messages'
-import { numberTable, print, printJson, printNote, table } from '@windrose/terminal'
+import { formatAvailability, formatEstimateNote, formatTimeLost } from '@windrose/messages'
+import { formatColumns, formatNumberTable, print, printJson, printNote } from '@windrose/terminal'
 import { formatCount, formatFirst } from '@windrose/text'
 import { clientOf } from '../client/api-options.ts'
-import { formatTime } from '../times.ts'
+import { formatUtcTime } from '../times.ts'
 import type { InputOf } from '../verbs/define-verb.ts'
 import type { AVAILABILITY } from '../verbs/inspect.ts'
 import { formatCsv } from './availability-csv.ts'
@@ -34,48 +34,52 @@ function reportText(body: AvailabilityBody): string {
   const hasLastResort = services.some(({ lastResortSeconds }) => lastResortSeconds)
   const figures = ['USERS GOT', 'TIME LOST', ...(hasLastResort ? ['LAST RESORT'] : []), 'MEASURED', 'NO DATA']
   const headings = ['SERVICE', ...figures, 'SITES WITHOUT STEERING']
-  const rows = services.map((one) => serviceRow(one, hasLastResort))
+  const rows = services.map((report) => serviceRow(report, hasLastResort))
   return [
-    `Availability from ${formatTime(from)} to ${formatTime(to)}\n${estimateWords(body)}`,
-    services.length === 0 ? 'no services' : numberTable(headings, rows, figures.length),
+    `Availability from ${formatUtcTime(from)} to ${formatUtcTime(to)}\n${formatEstimateNote(body)}`,
+    services.length === 0 ? 'no services' : formatNumberTable(headings, rows, figures.length),
     ...(services.length === 1 ? siteTable(services[0]!) : []),
     ...announcedTable(services),
     ...lossTable(services),
   ].join('\n\n')
 }
 
-function serviceRow(one: Service, hasLastResort: boolean): readonly string[] {
-  const sites = [...one.sites]
+function serviceRow(report: Service, hasLastResort: boolean): readonly string[] {
+  const sites = [...report.sites]
     .sort((a, b) => (a.availability ?? 1) - (b.availability ?? 1))
-    .map(({ site, availability }) => `${site} ${availabilityWords(availability)}`)
+    .map(({ site, availability }) => `${site} ${formatAvailability(availability)}`)
   return [
-    one.isRemoved ? `${one.service} (removed)` : one.service,
-    ...figureCells(one).toSpliced(2, 0, ...(hasLastResort ? [timeCell(one.lastResortSeconds)] : [])),
-    timeCell(one.noDataSeconds),
+    report.isRemoved ? `${report.service} (removed)` : report.service,
+    ...figureCells(report).toSpliced(2, 0, ...(hasLastResort ? [timeCell(report.lastResortSeconds)] : [])),
+    timeCell(report.noDataSeconds),
     formatFirst(sites, SITES_SHOWN),
   ]
 }
 
 function timeCell(seconds = 0): string {
-  return seconds === 0 ? '-' : secondsWords(seconds)
+  return seconds === 0 ? '-' : formatTimeLost(seconds)
 }
 
 function figureCells({ availability, lostSeconds, measuredSeconds }: Service | Service['sites'][number]): string[] {
-  const times = [lostSeconds, measuredSeconds].map((seconds) => (availability === null ? '-' : secondsWords(seconds)))
-  return [availabilityWords(availability), ...times]
+  const times = [lostSeconds, measuredSeconds].map((seconds) => (availability === null ? '-' : formatTimeLost(seconds)))
+  return [formatAvailability(availability), ...times]
 }
 
 function siteTable({ sites }: Service): readonly string[] {
-  const rows = sites.map((one) => [one.site, ...figureCells(one)])
-  return rows.length === 0 ? [] : [numberTable(['SITE', 'WITHOUT STEERING', 'TIME LOST', 'MEASURED'], rows)]
+  const rows = sites.map((site) => [site.site, ...figureCells(site)])
+  return rows.length === 0 ? [] : [formatNumberTable(['SITE', 'WITHOUT STEERING', 'TIME LOST', 'MEASURED'], rows)]
 }
 
 function announcedTable(services: readonly Service[]): readonly string[] {
   const rows = services
     .filter(({ announcedSeconds }) => announcedSeconds > 0)
-    .map((one) => [one.service, secondsWords(one.announcedSeconds), secondsWords(one.announcedLostSeconds)])
+    .map((report) => [
+      report.service,
+      formatTimeLost(report.announcedSeconds),
+      formatTimeLost(report.announcedLostSeconds),
+    ])
   if (rows.length === 0) return []
-  return [`Announced outages, not counted above:\n${numberTable(['SERVICE', 'LASTED', 'TIME LOST'], rows)}`]
+  return [`Announced outages, not counted above:\n${formatNumberTable(['SERVICE', 'LASTED', 'TIME LOST'], rows)}`]
 }
 
 function lossTable(services: readonly Service[]): readonly string[] {
@@ -84,13 +88,13 @@ function lossTable(services: readonly Service[]): readonly string[] {
     .sort((a, b) => b.lostSeconds - a.lostSeconds)
   if (losses.length === 0) return []
   const rows = losses.slice(0, LOSSES_SHOWN).map(({ service, lostSeconds, from, to, site, incident }) => {
-    const lasted = secondsWords((Date.parse(to) - Date.parse(from)) / 1000)
-    return [service, secondsWords(lostSeconds), formatTime(from), lasted, site ?? '(no address)', incident ?? '-']
+    const lasted = formatTimeLost((Date.parse(to) - Date.parse(from)) / 1000)
+    return [service, formatTimeLost(lostSeconds), formatUtcTime(from), lasted, site ?? '(no address)', incident ?? '-']
   })
   const id = losses.find(({ incident }) => incident !== null)?.incident
   const more = losses.length > LOSSES_SHOWN ? 'availability SERVICE' : id && `incident show ${id}`
   return [
-    `Largest losses:\n${table(['SERVICE', 'TIME LOST', 'BEGAN', 'LASTED', 'SITE', 'INCIDENT'], rows)}`,
+    `Largest losses:\n${formatColumns(['SERVICE', 'TIME LOST', 'BEGAN', 'LASTED', 'SITE', 'INCIDENT'], rows)}`,
     ...(more ? [`more: windrose ${more}`] : []),
   ]
 }

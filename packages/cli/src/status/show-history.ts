@@ -1,10 +1,10 @@
 import type { ActionBody, LoadHistoryBody, RolloutBody } from '@windrose/api'
-import { actionWords, rolloutOutcome } from '@windrose/messages'
-import { numberTable, paint, print, printJson, printNote, table } from '@windrose/terminal'
+import { formatAction, rolloutOutcome } from '@windrose/messages'
+import { formatColumns, formatNumberTable, paint, print, printJson, printNote } from '@windrose/terminal'
 import { clientOf } from '../client/api-options.ts'
 import type { ControlClient } from '../client/control-client.ts'
-import { planLines, rolloutTitle } from '../rollouts/rollout-lines.ts'
-import { formatTime, readDurationOption } from '../times.ts'
+import { formatRolloutTitle, planLines } from '../rollouts/rollout-lines.ts'
+import { formatUtcTime, readDurationOption } from '../times.ts'
 import type { InputOf } from '../verbs/define-verb.ts'
 import type { HISTORY } from '../verbs/inspect.ts'
 import { incidentRows } from './incident-rows.ts'
@@ -33,7 +33,9 @@ export async function showHistory(input: InputOf<typeof HISTORY>): Promise<void>
     printJson({ incidents: recent, actions, sources, challenges, rollouts, ...(verdicts ? { transitions } : {}) })
     return
   }
-  const rolledOut = new Set(actions.flatMap((one) => (one.kind === 'configuration' && one.rollout ? one.revision : [])))
+  const rolledOut = new Set(
+    actions.flatMap((action) => (action.kind === 'configuration' && action.rollout ? action.revision : [])),
+  )
   const rows = [
     ...recent.flatMap(incidentRows),
     ...actions
@@ -43,7 +45,7 @@ export async function showHistory(input: InputOf<typeof HISTORY>): Promise<void>
     ...(challenges ?? []).map(({ at, name, by }) => [at, `ACME challenge ${name} set by ${by}`]),
     ...rollouts.map((rollout) => [
       rollout.startedAt,
-      rolloutTitle(rollout),
+      formatRolloutTitle(rollout),
       rolloutOutcome(rollout),
       ...(rollout.plan === '' ? changesOf(rollout, actions) : planLines(rollout)),
     ]),
@@ -52,10 +54,10 @@ export async function showHistory(input: InputOf<typeof HISTORY>): Promise<void>
   print(
     rows.length === 0
       ? `nothing happened in the last ${since}`
-      : table(
+      : formatColumns(
           ['TIME', 'EVENT'],
           rows.flatMap(([at = '', text = '', ...more]) => [
-            [formatTime(at), text],
+            [formatUtcTime(at), text],
             ...more.map((line) => ['', `  ${line}`]),
           ]),
         ),
@@ -68,7 +70,8 @@ const ROWS_MAX = '1000'
 function repeatsRollout(action: ActionBody, rollouts: readonly RolloutBody[], rolledOut: ReadonlySet<string>): boolean {
   if (action.kind !== 'configuration' || action.error !== null) return false
   const { at, by, rollout, revision } = action
-  if (rollout === undefined) return by === '' && (rolledOut.has(revision) || rollouts.some((one) => isDuring(at, one)))
+  if (rollout === undefined)
+    return by === '' && (rolledOut.has(revision) || rollouts.some((listed) => isDuring(at, listed)))
   return rollout.step === 'catch-up' || rollouts.some(({ id }) => id === rollout.id)
 }
 
@@ -82,8 +85,10 @@ const UNDO_MS = 30_000
 
 /** What this server saw a rollout change. */
 function changesOf({ id }: RolloutBody, actions: readonly ActionBody[]): readonly string[] {
-  return actions.flatMap((one) =>
-    one.kind === 'configuration' && one.rollout?.id === id && one.rollout.step === 'apply' ? one.changes : [],
+  return actions.flatMap((action) =>
+    action.kind === 'configuration' && action.rollout?.id === id && action.rollout.step === 'apply'
+      ? action.changes
+      : [],
   )
 }
 
@@ -107,7 +112,7 @@ function loadTable({ from, stepSeconds, sites }: LoadHistoryBody): string {
   }
   const mean = (values: readonly number[]): string =>
     values.length === 0 ? '-' : (values.reduce((sum, value) => sum + value, 0) / values.length).toFixed(1)
-  return numberTable(
+  return formatNumberTable(
     ['HOUR', ...sites.map(({ site }) => site)],
     [...hours].reverse().map(([hour, values]) => [hour, ...values.map(mean)]),
   )
@@ -117,7 +122,7 @@ function actionText(action: ActionBody): string {
   if (action.kind === 'override') {
     const { target, reason, id } = action.override
     const by = action.by === '' ? '' : ` by ${action.by}`
-    return `${actionWords(action.override)} of ${target} ${action.action}${by}: ${reason} (${id})`
+    return `${formatAction(action.override)} of ${target} ${action.action}${by}: ${reason} (${id})`
   }
   if (action.kind === 'problem') {
     const { level, message } = action

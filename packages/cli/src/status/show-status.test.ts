@@ -4,7 +4,7 @@ import { incidentAt, movedTo } from '../../../messages/src/testing/incident.ts'
 import { capture } from '../../../terminal/src/testing/capture.ts'
 import { ControlClient } from '../client/control-client.ts'
 import { showStatus } from './show-status.ts'
-import { shortStatusText, statusText } from './status-text.ts'
+import { formatShortStatus, formatStatus } from './status-text.ts'
 
 const API = 'http://127.0.0.1:1'
 const NOW = '2026-03-01T10:00:00.000Z'
@@ -68,7 +68,7 @@ const HEALTHY: StatusBody = {
   },
 }
 
-const firstLines = (status: StatusBody): readonly string[] => statusText(status).split('\n\n')[0]!.split('\n')
+const firstLines = (status: StatusBody): readonly string[] => formatStatus(status).split('\n\n')[0]!.split('\n')
 
 test('status begins with "all healthy" where nothing is wrong, and with the losses that would be survived', () => {
   expect(firstLines(HEALTHY)).toEqual(['all healthy', 'survives the loss of fra or all stores'])
@@ -233,7 +233,7 @@ test('an endpoint shows at most three disagreeing agents after its reason', () =
   const disagreeing = ['a', 'b', 'c', 'd'].map(
     (name) => ({ vantage: 'eu', name, verdict: 'down', reason: 'connection refused' }) as const,
   )
-  const text = statusText({ ...HEALTHY, endpoints: [{ ...ENDPOINT, disagreeing }] })
+  const text = formatStatus({ ...HEALTHY, endpoints: [{ ...ENDPOINT, disagreeing }] })
   expect(text.split('\n').at(-1)).toBe(
     'web/fra/192.0.2.10  up      60 min  12 ms    status 200; down at eu/a: connection refused; ' +
       'down at eu/b: connection refused; down at eu/c: connection refused; and at 1 more',
@@ -241,7 +241,7 @@ test('an endpoint shows at most three disagreeing agents after its reason', () =
 })
 
 test('a status that leaves out endpoints shows how many, and how to see them', () => {
-  expect(statusText({ ...HEALTHY, endpointsLeftOut: 99_000 })).toMatch(/\n99000 more endpoints: .* --json /)
+  expect(formatStatus({ ...HEALTHY, endpointsLeftOut: 99_000 })).toMatch(/\n99000 more endpoints: .* --json /)
 })
 
 const SITES = [{ site: 'fra', up: 1, endpoints: 2, answersPerSecond: [0, 12.5] }]
@@ -290,7 +290,7 @@ const OUTAGE = {
 }
 
 test('the short status has the worst site first, no healthy endpoint, and at most ten others', () => {
-  const text = shortStatusText(OUTAGE)
+  const text = formatShortStatus(OUTAGE)
   expect(text).toMatch(/\niad +down +0 of 12\nsin +degraded +1 of 2\nfra +up, drained +1 of 1\n\n/)
   expect(text).not.toContain(ENDPOINT.id)
   expect(text.match(/^web\/iad/gm)).toHaveLength(10)
@@ -312,9 +312,9 @@ test('the short status lists servers and stores only if one of them needs attent
     servers: [server, server],
     stores: [{ store: 'redis://a', up: true, since: NOW, reason: '' }],
   }
-  expect(shortStatusText(fleet)).toMatch(/^all healthy\n.*\n\n2 servers, 1 store, revision abc\n.*$/)
-  expect(statusText(fleet)).toMatch(/^SERVER.*^STORE/ms)
-  const lost = shortStatusText({ ...fleet, servers: [server, { ...server, name: 'ns2', state: 'silent' }] })
+  expect(formatShortStatus(fleet)).toMatch(/^all healthy\n.*\n\n2 servers, 1 store, revision abc\n.*$/)
+  expect(formatStatus(fleet)).toMatch(/^SERVER.*^STORE/ms)
+  const lost = formatShortStatus({ ...fleet, servers: [server, { ...server, name: 'ns2', state: 'silent' }] })
   expect(lost).toMatch(/^fra\/ns2 +unreachable/m)
   expect(lost).not.toContain('STORE')
 })
@@ -369,7 +369,7 @@ describe('a dead endpoint that has failed repeatedly', () => {
   const endpoints = [{ ...dead, id: 'web/fra/back', checks: 'up' }, dead]
 
   test('reads "down", and comes before one that is up again', () => {
-    expect(shortStatusText({ ...HEALTHY, endpoints })).toMatch(/dead +down .*\n.*back +flapping /)
+    expect(formatShortStatus({ ...HEALTHY, endpoints })).toMatch(/dead +down .*\n.*back +flapping /)
   })
 
   test.each([

@@ -5,23 +5,23 @@ import { formatFirst, parseOverrideTarget } from '@windrose/text'
 import { clientOf } from '../client/api-options.ts'
 import type { ControlClient } from '../client/control-client.ts'
 import { NotFound } from '../client/request-failures.ts'
-import { formatTime } from '../times.ts'
+import { formatUtcTime } from '../times.ts'
 import type { InputOf } from '../verbs/define-verb.ts'
 import type { STATUS } from '../verbs/inspect.ts'
-import { compareServers } from './compare-servers.ts'
-import { beatTable, endpointTable, rateTable } from './endpoint-tables.ts'
-import { incidentLine, reportHint } from './incident-rows.ts'
+import { compareConfigurations } from './compare-servers.ts'
+import { formatBeatTable, formatEndpointTable, formatRateTable } from './endpoint-tables.ts'
+import { formatIncidentLine, reportHint } from './incident-rows.ts'
 import { movedLines } from './moved-lines.ts'
 import { lossLines, wrongLines } from './status-summary.ts'
-import { loadTable, overrideTable, siteTable } from './status-tables.ts'
-import { shortStatusText, statusText } from './status-text.ts'
+import { formatOverrideTable, loadTable, siteTable } from './status-tables.ts'
+import { formatShortStatus, formatStatus } from './status-text.ts'
 
 /** `windrose status`. Returns the exit code: `refused` only with `check`, if what was asked about is not healthy. */
 export async function showStatus(input: InputOf<typeof STATUS>): Promise<ExitCode> {
   const client = clientOf(input)
   const { name, team, down = false, all = false, check = false, json = false } = input
   if (input.sameConfig) {
-    if (name === undefined) return compareServers(client, json)
+    if (name === undefined) return compareConfigurations(client, json)
     throw new CommandFailure(`--same-config compares whole servers: remove "${name}"`, ExitCode.usage)
   }
   if (input.follow) await followStatus(client, team)
@@ -37,22 +37,22 @@ export async function showStatus(input: InputOf<typeof STATUS>): Promise<ExitCod
   const whole = await ask(down ? 'down' : undefined)
   const flapping =
     down && whole.sites.some(({ endpoints }) => endpoints.flapping > 0) ? (await ask('flapping')).endpoints : []
-  const listed = [...whole.endpoints, ...flapping.filter((one) => shownVerdict(one) === 'down')]
-  const status = { ...whole, endpoints: listed.filter((one) => site === undefined || one.site === site) }
+  const listed = [...whole.endpoints, ...flapping.filter((endpoint) => shownVerdict(endpoint) === 'down')]
+  const status = { ...whole, endpoints: listed.filter((endpoint) => site === undefined || endpoint.site === site) }
   const isFiltered = name !== undefined || down
   if (json) printJson(status)
-  else if (!isFiltered) print(all ? statusText(status) : shortStatusText(status))
+  else if (!isFiltered) print(all ? formatStatus(status) : formatShortStatus(status))
   else {
-    const endpoints = status.endpoints.length > 0 ? endpointTable(status) : `no endpoints${down ? ' down' : ''}`
+    const endpoints = status.endpoints.length > 0 ? formatEndpointTable(status) : `no endpoints${down ? ' down' : ''}`
     const before = site === undefined || down ? [] : siteTexts(status, site)
     const after = service === undefined ? [] : await serviceTexts(client, service, down)
     const moved = down ? '' : movedLines(status, service, site).join('\n')
     print([moved, ...before, endpoints, ...after].filter((text) => text !== '').join('\n\n'))
   }
   const lacksActive = status.problems.some(
-    (one) =>
-      one.kind === 'service_unhealthy' &&
-      status.endpoints.some(({ service, isPassive }) => isPassive && one.about.services?.includes(service)),
+    (problem) =>
+      problem.kind === 'service_unhealthy' &&
+      status.endpoints.some(({ service, isPassive }) => isPassive && problem.about.services?.includes(service)),
   )
   const isHealthy = isFiltered
     ? status.endpoints.every(({ verdict, isPassive }) => verdict === 'up' || (isPassive && !lacksActive))
@@ -92,8 +92,8 @@ const NAMES_SHOWN = 10
 function siteTexts(status: StatusBody, site: string): readonly string[] {
   const sites = status.sites.filter(({ name }) => name === site)
   const incidents = status.incidents
-    .filter((one) => one.site === site)
-    .flatMap((one) => [incidentLine(one), reportHint(one)])
+    .filter((incident) => incident.site === site)
+    .flatMap((incident) => [formatIncidentLine(incident), reportHint(incident)])
   const losses = lossLines({ ...status, losses: status.losses.filter(({ of }) => of === site) })
   const overrides = [...status.overrides, ...status.planned].filter(
     ({ id, target }) =>
@@ -103,13 +103,13 @@ function siteTexts(status: StatusBody, site: string): readonly string[] {
     [...incidents, ...losses].join('\n'),
     ...siteTable(sites),
     ...loadTable(sites),
-    overrides.length === 0 ? '' : overrideTable('OVERRIDE', overrides),
+    overrides.length === 0 ? '' : formatOverrideTable('OVERRIDE', overrides),
   ]
 }
 
 async function serviceTexts(client: ControlClient, service: string, down: boolean): Promise<readonly string[]> {
   const body = await client.call('GET /api/v1/services/{service}', { service })
-  return [down ? '' : rateTable(body), beatTable(body)]
+  return [down ? '' : formatRateTable(body), formatBeatTable(body)]
 }
 
 /**
@@ -127,7 +127,7 @@ async function followStatus(client: ControlClient, team: string | undefined): Pr
         return unknown(error)
       })
     if (heading !== last)
-      print(`${formatTime(new Date().toISOString())}  ${paint(isHurt ? 'red' : 'green', heading)} ${lead}`)
+      print(`${formatUtcTime(new Date().toISOString())}  ${paint(isHurt ? 'red' : 'green', heading)} ${lead}`)
     last = heading
   }
 }

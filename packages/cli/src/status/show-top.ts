@@ -1,6 +1,6 @@
 import type { TrafficBody } from '@windrose/api'
-import { queryRate, trafficGaps, trafficWords } from '@windrose/messages'
-import { numberTable, print, printJson, table } from '@windrose/terminal'
+import { formatQueryRate, formatTrafficSummary, trafficGaps } from '@windrose/messages'
+import { formatColumns, formatNumberTable, print, printJson } from '@windrose/terminal'
 import { formatNumber, formatPercent } from '@windrose/text'
 import { clientOf } from '../client/api-options.ts'
 import type { InputOf } from '../verbs/define-verb.ts'
@@ -27,13 +27,13 @@ const LISTS = [
 ] as const
 
 function topText(traffic: TrafficBody): string {
-  const summary = [trafficWords(traffic), ...trafficGaps(traffic)].join('\n')
+  const summary = [formatTrafficSummary(traffic), ...trafficGaps(traffic)].join('\n')
   if (traffic.queries === 0) return summary
   const width = `~${formatNumber(traffic.queries)}`.length + 1
   const numbers = (queries: string, share: string): string => queries.padStart(Math.max(7, width)) + share.padStart(10)
   const lists = LISTS.filter(([list]) => traffic[list].length > 0).map(([list, heading, mark]) =>
     // The key comes last: one long name must not push the numbers of all rows out of sight.
-    table(
+    formatColumns(
       [numbers('QUERIES', 'SHARE'), heading],
       traffic[list].map(({ key, queries }) => [
         numbers(mark + formatNumber(queries), formatPercent(Math.min(1, queries / traffic.queries))),
@@ -49,11 +49,11 @@ type Rates = TrafficBody['series']['queries']
 function seriesTable({ span, series }: TrafficBody): string {
   const row = (name: string, rates: Rates): readonly string[] => [
     name,
-    queryRate(rates.at(-1) ?? 0),
-    queryRate(peakOf(rates)),
+    formatQueryRate(rates.at(-1) ?? 0),
+    formatQueryRate(peakOf(rates)),
     sparkline(rates),
   ]
-  return numberTable(
+  return formatNumberTable(
     ['SITE', 'LATEST/S', 'PEAK/S', `LAST ${span.toUpperCase()}`],
     [...series.sites.map(({ site, answers }) => row(site, answers)), row('all queries', series.queries)],
     2,

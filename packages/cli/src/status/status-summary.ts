@@ -3,14 +3,14 @@ import {
   connectedClientsIn,
   countAlive,
   departuresOf,
-  listLosses,
+  formatLosses,
   nextLosses,
   repeatsIncident,
   shownNotes,
   worstIncidentsFirst,
 } from '@windrose/messages'
-import { age, paint } from '@windrose/terminal'
-import { incidentLine } from './incident-rows.ts'
+import { formatAgeBetween, paint } from '@windrose/terminal'
+import { formatIncidentLine } from './incident-rows.ts'
 
 /** The lines that somebody on call must see; none if all is healthy. */
 export function wrongLines(status: StatusBody): readonly string[] {
@@ -19,7 +19,7 @@ export function wrongLines(status: StatusBody): readonly string[] {
   const lines = [
     ...(ready ? [] : [paint('yellow', `not ready: ${waitingFor.join('; ')}`)]),
     ...problemLines(status),
-    ...refused.map(({ at, message }) => paint('yellow', `reload failed ${age(at, now)} ago: ${message}`)),
+    ...refused.map(({ at, message }) => paint('yellow', `reload failed ${formatAgeBetween(at, now)} ago: ${message}`)),
     ...(config.lastError?.problems ?? []).map(
       ({ file, line, column, message }) => `  ${file}:${line}:${column}: ${message}`,
     ),
@@ -36,15 +36,15 @@ export function wrongLines(status: StatusBody): readonly string[] {
 /** Each cause with its consequences below it, then the other problems. */
 function problemLines({ causes, problems, incidents, sites, team, now }: StatusBody): readonly string[] {
   const line = ({ level, message, since }: Pick<CauseBody, 'level' | 'message' | 'since'>): string =>
-    paint(level === 'error' ? 'red' : 'yellow', `${level} for ${age(since, now)}: ${message}`)
+    paint(level === 'error' ? 'red' : 'yellow', `${level} for ${formatAgeBetween(since, now)}: ${message}`)
   const linesUnder = (cause: CauseBody | undefined): readonly string[] => [
     ...problems
-      .filter((_, i) => causes.find((one) => one.problems.includes(i)) === cause)
-      .filter((one) => !repeatsIncident(one, incidents))
+      .filter((_, i) => causes.find((candidate) => candidate.problems.includes(i)) === cause)
+      .filter((problem) => !repeatsIncident(problem, incidents))
       .map(line),
     ...worstIncidentsFirst(incidents, { sites, causes, team })
-      .filter(({ id }) => causes.find((one) => one.incident === id) === cause)
-      .map((incident) => line({ level: 'warn', since: incident.downAt, message: incidentLine(incident) })),
+      .filter(({ id }) => causes.find((candidate) => candidate.incident === id) === cause)
+      .map((incident) => line({ level: 'warn', since: incident.downAt, message: formatIncidentLine(incident) })),
   ]
   return [
     ...causes.flatMap((cause) => [line(cause), ...linesUnder(cause).map((text) => `  ${text}`)]),
@@ -62,7 +62,7 @@ export function remedyLines({ causes, problems, incidents }: StatusBody): readon
 export function connectionLines(status: StatusBody): readonly string[] {
   const staying = connectedClientsIn(status)
   if (staying !== undefined) return [paint('yellow', staying)]
-  const hasMoved = status.incidents.some((one) => departuresOf(one).length > 0)
+  const hasMoved = status.incidents.some((incident) => departuresOf(incident).length > 0)
   return hasMoved ? ['DNS moves only new connections'] : []
 }
 
@@ -82,10 +82,10 @@ export function lossLines(status: StatusBody): readonly string[] {
   const [doubt] = losses.flatMap(({ unknown }) => unknown ?? [])
   const inDoubt = losses.filter(({ unknown }) => unknown).map(({ of }) => of)
   return [
-    ...(survived.length === 0 ? [] : [`survives the loss of ${listLosses(survived)}`]),
+    ...(survived.length === 0 ? [] : [`survives the loss of ${formatLosses(survived)}`]),
     ...losses.flatMap(({ of, missing }) =>
       missing.length === 0 ? [] : [paint('yellow', `would not survive the loss of ${of}: ${missing.join('; ')}`)],
     ),
-    ...(doubt === undefined ? [] : [`may not survive the loss of ${listLosses(inDoubt)}: ${doubt}`]),
+    ...(doubt === undefined ? [] : [`may not survive the loss of ${formatLosses(inDoubt)}: ${doubt}`]),
   ]
 }

@@ -1,8 +1,8 @@
 import { formatBuild, type OverridesBody, type SiteBody, type StatusBody } from '@windrose/api'
-import { actionWords, countAlive, isDown, passiveWords } from '@windrose/messages'
-import { age, paint, table } from '@windrose/terminal'
+import { countAlive, formatAction, formatPassiveCount, isSiteDown } from '@windrose/messages'
+import { formatAgeBetween, formatColumns, paint } from '@windrose/terminal'
 import { formatSpan, formatWholePercent } from '@windrose/text'
-import { formatTime } from '../times.ts'
+import { formatUtcTime } from '../times.ts'
 
 /** Tables of the servers, agents and stores; empty if this server has no store. `unwell` leaves out the tables without a fault. */
 export function fleetTables({ servers, agents, stores, now }: StatusBody, which: 'all' | 'unwell'): readonly string[] {
@@ -29,19 +29,23 @@ export function fleetTables({ servers, agents, stores, now }: StatusBody, which:
   const storeRows = stores.map(({ store, up, since, reason }) => [
     store,
     up ? paint('green', 'up') : paint('red', 'down'),
-    age(since, now),
+    formatAgeBetween(since, now),
     reason,
   ])
   const isAll = which === 'all'
   const showsServers =
-    isAll || servers.some((one) => one.state !== 'voting' || one.answersAlike === false || one.queriesPerSecond?.lost)
+    isAll ||
+    servers.some(
+      (server) => server.state !== 'voting' || server.answersAlike === false || server.queriesPerSecond?.lost,
+    )
   const showsAgents = agents.some(({ state }) => isAll || state !== 'voting')
   const showsStores = isAll || stores.some(({ up, reason }) => !up || reason !== '')
   return [
     showsServers &&
-      table(['SERVER', 'STATE', 'LAST SEEN', 'IN SYNC', 'QPS', 'DROPPED/S', 'REVISION', 'VERSION'], serverRows),
-    showsAgents && table(['AGENT', 'STATE', 'LAST SEEN', 'TARGETS', 'SKIPPED', 'DISAGREEMENTS', 'VERSION'], agentRows),
-    showsStores && table(['STORE', 'STATE', 'SINCE', ''], storeRows),
+      formatColumns(['SERVER', 'STATE', 'LAST SEEN', 'IN SYNC', 'QPS', 'DROPPED/S', 'REVISION', 'VERSION'], serverRows),
+    showsAgents &&
+      formatColumns(['AGENT', 'STATE', 'LAST SEEN', 'TARGETS', 'SKIPPED', 'DISAGREEMENTS', 'VERSION'], agentRows),
+    showsStores && formatColumns(['STORE', 'STATE', 'SINCE', ''], storeRows),
   ].filter((text) => text !== false)
 }
 
@@ -69,16 +73,16 @@ export function siteTable(sites: readonly SiteBody[]): readonly string[] {
     .map(({ name, endpoints }) => [
       name,
       siteState(endpoints),
-      `${endpoints.up} of ${endpoints.total}${passiveWords(endpoints)}`,
+      `${endpoints.up} of ${endpoints.total}${formatPassiveCount(endpoints)}`,
     ])
-  return rows.length === 0 ? [] : [table(['SITE', 'STATUS', 'ENDPOINTS UP'], rows)]
+  return rows.length === 0 ? [] : [formatColumns(['SITE', 'STATUS', 'ENDPOINTS UP'], rows)]
 }
 
 function siteState(endpoints: SiteBody['endpoints']): string {
   const { total, up, unknown, drained } = endpoints
   const drain = drained === 0 ? '' : paint('yellow', drained === total ? ', drained' : ', partly drained')
   if (countAlive(endpoints) === total) return paint('green', up === 0 ? 'passive' : 'up') + drain
-  if (isDown({ endpoints })) return paint('red', 'down') + drain
+  if (isSiteDown({ endpoints })) return paint('red', 'down') + drain
   return paint('yellow', unknown === total ? 'unknown' : 'degraded') + drain
 }
 
@@ -107,7 +111,7 @@ export function loadTable(sites: readonly SiteBody[]): readonly string[] {
       ],
     ]
   })
-  return rows.length === 0 ? [] : [table(['SITE', 'LOAD', 'LIMIT', 'CAPACITY', 'UNIT', 'SOURCE', ''], rows)]
+  return rows.length === 0 ? [] : [formatColumns(['SITE', 'LOAD', 'LIMIT', 'CAPACITY', 'UNIT', 'SOURCE', ''], rows)]
 }
 
 function number(value: number): string {
@@ -115,15 +119,15 @@ function number(value: number): string {
 }
 
 /** A table of overrides for `status` and `override list`; `heading` is the title of the first column. */
-export function overrideTable(heading: string, overrides: OverridesBody['overrides']): string {
+export function formatOverrideTable(heading: string, overrides: OverridesBody['overrides']): string {
   const rows = overrides.map(({ id, target, author, startsAt, expiresAt, reason, outage, ...what }) => [
     id,
     target,
-    actionWords(what),
+    formatAction(what),
     author,
-    formatTime(startsAt),
-    expiresAt === null ? 'until cleared' : formatTime(expiresAt),
+    formatUtcTime(startsAt),
+    expiresAt === null ? 'until cleared' : formatUtcTime(expiresAt),
     outage === undefined ? reason : `${reason} (announced outage of ${outage.join(', ')})`,
   ])
-  return table([heading, 'TARGET', 'ACTION', 'AUTHOR', 'START', 'END', 'REASON'], rows)
+  return formatColumns([heading, 'TARGET', 'ACTION', 'AUTHOR', 'START', 'END', 'REASON'], rows)
 }

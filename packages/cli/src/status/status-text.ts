@@ -1,21 +1,21 @@
 import type { EndpointBody, StatusBody } from '@windrose/api'
 import { formatBuild } from '@windrose/api'
 import { describeUnconfirmed, failingNotes, shownVerdict } from '@windrose/messages'
-import { age, paint } from '@windrose/terminal'
+import { formatAgeBetween, paint } from '@windrose/terminal'
 import { formatPlainCount } from '@windrose/text'
-import { formatTime } from '../times.ts'
+import { formatUtcTime } from '../times.ts'
 import { differenceLines } from './compare-servers.ts'
-import { endpointTable } from './endpoint-tables.ts'
+import { formatEndpointTable } from './endpoint-tables.ts'
 import { reportHint } from './incident-rows.ts'
 import { movedLines } from './moved-lines.ts'
 import { connectionLines, lossLines, noteLines, remedyLines, wrongLines } from './status-summary.ts'
-import { fleetTables, loadTable, overrideTable, siteTable } from './status-tables.ts'
+import { fleetTables, formatOverrideTable, loadTable, siteTable } from './status-tables.ts'
 
 /** `windrose status`: the problems and the sites. Of servers, agents, stores and endpoints only those that need attention. */
-export function shortStatusText(status: StatusBody): string {
+export function formatShortStatus(status: StatusBody): string {
   const endpoints = status.endpoints.filter(needsAttention).sort((a, b) => urgencyOf(b) - urgencyOf(a))
   const more = endpoints.length - ENDPOINTS_SHOWN
-  const shown = endpointTable({ ...status, endpoints: endpoints.slice(0, ENDPOINTS_SHOWN), endpointsLeftOut: 0 })
+  const shown = formatEndpointTable({ ...status, endpoints: endpoints.slice(0, ENDPOINTS_SHOWN), endpointsLeftOut: 0 })
   const rest = status.endpointsLeftOut > 0 && endpoints.length === status.endpoints.length ? 'over ' : ''
   const command = `windrose status${status.team === undefined ? '' : ` --team ${status.team}`}`
   return [
@@ -30,7 +30,7 @@ export function shortStatusText(status: StatusBody): string {
 }
 
 /** `windrose status --all`. */
-export function statusText(status: StatusBody): string {
+export function formatStatus(status: StatusBody): string {
   return [
     summaryText(status),
     serverLines(status).join('\n'),
@@ -38,7 +38,7 @@ export function statusText(status: StatusBody): string {
     ...siteTable(status.sites),
     ...loadTable(status.sites),
     ...overrideTables(status),
-    endpointTable(status),
+    formatEndpointTable(status),
   ].join('\n\n')
 }
 
@@ -72,7 +72,7 @@ function summaryText(status: StatusBody): string {
 
 function overrideTables(status: StatusBody): readonly string[] {
   const all = [...status.overrides, ...status.planned]
-  return [...(all.length === 0 ? [] : [overrideTable('OVERRIDE', all)]), ...describeUnconfirmed(status)]
+  return [...(all.length === 0 ? [] : [formatOverrideTable('OVERRIDE', all)]), ...describeUnconfirmed(status)]
 }
 
 /** `12 services, 2 servers, 1 agent, 2 stores, revision b6e84e04b76a` */
@@ -89,8 +89,8 @@ function serverLines(status: StatusBody): readonly string[] {
   const queries = status.threads.reduce((sum, thread) => sum + thread.queries, 0)
   const leftOut = leftOutText(status)
   return [
-    `windrose ${formatBuild(status)}, pid ${status.pid}, up ${age(status.startedAt, now)}`,
-    `config   ${config.file}, revision ${config.revision}, loaded ${age(config.loadedAt, now)} ago`,
+    `windrose ${formatBuild(status)}, pid ${status.pid}, up ${formatAgeBetween(status.startedAt, now)}`,
+    `config   ${config.file}, revision ${config.revision}, loaded ${formatAgeBetween(config.loadedAt, now)} ago`,
     `listen   ${status.listen.join(' ')}, control ${status.control}`,
     `udp      ${transport.name} (${transport.reason}), ${queries} queries so far`,
     ...(leftOut === '' ? [] : [paint('yellow', `probes   skipped so far: ${leftOut}`)]),
@@ -100,7 +100,7 @@ function serverLines(status: StatusBody): readonly string[] {
     ]),
     ...status.geo.networks.map(
       ({ prefix, sites, until, comment }) =>
-        `network  ${prefix} goes to ${sites.join(', ')} until ${formatTime(until)}${comment === '' ? '' : ` (${comment})`}`,
+        `network  ${prefix} goes to ${sites.join(', ')} until ${formatUtcTime(until)}${comment === '' ? '' : ` (${comment})`}`,
     ),
   ]
 }

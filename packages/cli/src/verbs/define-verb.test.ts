@@ -1,7 +1,7 @@
 import { progress } from '@windrose/terminal'
 import { Command } from 'commander'
 import { addVerb, defineVerb, runs } from './define-verb.ts'
-import { addValue, JSON_OPTION, wholeNumber } from './parameters.ts'
+import { addValue, JSON_OPTION, readWholeNumber } from './parameters.ts'
 
 jest.mock('@windrose/terminal/progress/progress', () => ({ allowProgress() {}, progress: jest.fn(), endProgress() {} }))
 
@@ -14,7 +14,7 @@ const MOVE = defineVerb({
   options: {
     '--to <site>': { help: 'where', required: true },
     '--dry-run': { help: 'change nothing', conflicts: ['json'] },
-    '--count <number>': { help: 'how many', parse: wholeNumber, default: 1 },
+    '--count <number>': { help: 'how many', parse: readWholeNumber, default: 1 },
     '--tag <name>': { help: 'repeat for several', parse: addValue },
     ...JSON_OPTION,
   },

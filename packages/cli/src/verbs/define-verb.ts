@@ -44,7 +44,7 @@ interface Declaration {
 type Action<Input> = (input: Input) => ExitCode | void | Promise<ExitCode | void>
 
 /** Imports the code of a verb when the verb is called, so that no command waits for the code of another. */
-export type Loader<V extends Declaration> = (input: InputOf<V>) => Promise<Action<InputOf<V>>>
+export type VerbLoader<V extends Declaration> = (input: InputOf<V>) => Promise<Action<InputOf<V>>>
 
 /** A verb of the command. It has an action, or verbs below it (`list` in `windrose override list`), or both. */
 export type Verb = Declaration &
@@ -68,7 +68,7 @@ export function defineVerb<const V extends Declaration>(declaration: V): V {
 }
 
 /** Gives a verb its action: `runs(DRILL, async () => (await import(FILE)).drill)`. */
-export function runs<V extends Declaration>(declaration: V, load: NoInfer<Loader<V>>): Verb {
+export function runs<V extends Declaration>(declaration: V, load: NoInfer<VerbLoader<V>>): Verb {
   return { ...declaration, load }
 }
 
@@ -141,7 +141,7 @@ export function addVerb(parent: Command, verb: Verb, exit: (code: ExitCode) => v
     const input = { ...options, ...operands, ...fallbacksOf(verb, command) } as never
     if (verb.progress !== false && !withoutProgress.some((name) => options[name])) {
       allowProgress()
-      progress(`running ${pathOf(command).join(' ')}`)
+      progress(`running ${commandPath(command).join(' ')}`)
     }
     const action = await load(input)
     exit((await action(input)) ?? ExitCode.done)
@@ -169,7 +169,10 @@ function fallbacksOf(verb: Verb, command: Command): { readonly fallbacks?: strin
 }
 
 function entriesOf(parameters: Parameters = {}): readonly (readonly [string, Parameter])[] {
-  return Object.entries(parameters).map(([form, one]) => [form, typeof one === 'string' ? { help: one } : one])
+  return Object.entries(parameters).map(([form, parameter]) => [
+    form,
+    typeof parameter === 'string' ? { help: parameter } : parameter,
+  ])
 }
 
 function withValues<T extends Argument | Option>(taker: T, { choices, default: value, parse }: Parameter): T {
@@ -180,6 +183,6 @@ function withValues<T extends Argument | Option>(taker: T, { choices, default: v
 }
 
 /** The words before the arguments, such as `windrose keys dnssec list`. */
-export function pathOf(command: Command): readonly string[] {
-  return [...(command.parent === null ? [] : pathOf(command.parent)), command.name()]
+export function commandPath(command: Command): readonly string[] {
+  return [...(command.parent === null ? [] : commandPath(command.parent)), command.name()]
 }

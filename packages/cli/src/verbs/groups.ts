@@ -1,7 +1,7 @@
 import { CommandFailure, ExitCode, print } from '@windrose/terminal'
 import { SHELL_SCRIPTS } from '../completion/shell-scripts.ts'
 import * as change from './change.ts'
-import { type Loader, runs, type Verb, type VerbGroup } from './define-verb.ts'
+import { runs, type Verb, type VerbGroup, type VerbLoader } from './define-verb.ts'
 import * as fleet from './fleet.ts'
 import * as inspect from './inspect.ts'
 import * as manage from './manage.ts'
@@ -9,19 +9,19 @@ import * as start from './start.ts'
 
 /* Joins each declaration to its action. An action imports the type of its declaration, so the declaration cannot import the action. */
 
-const loadCheck: Loader<typeof start.CHECK> = async ({ live, production, accept }) => {
+const loadCheck: VerbLoader<typeof start.CHECK> = async ({ live, production, accept }) => {
   if (production) return (await import('../check/check-production.ts')).checkProduction
   if (accept !== undefined) throw new CommandFailure('--accept needs --production', ExitCode.usage)
   if (live !== undefined) return (await import('../check/check-live.ts')).checkLive
   return (await import('../check/check-verb.ts')).check
 }
 
-const loadGeoUpdate: Loader<typeof manage.GEO_UPDATE> = async ({ every }) =>
+const loadGeoUpdate: VerbLoader<typeof manage.GEO_UPDATE> = async ({ every }) =>
   every === undefined
     ? (await import('../geo/update-geo.ts')).updateGeo
     : (await import('../geo/repeat.ts')).repeatUpdate
 
-const loadSetup: Loader<typeof start.SETUP> = async () => {
+const loadSetup: VerbLoader<typeof start.SETUP> = async () => {
   const [{ setup }, { clientOf }] = await Promise.all([
     import('@windrose/provisioning'),
     import('../client/api-options.ts'),
@@ -29,7 +29,7 @@ const loadSetup: Loader<typeof start.SETUP> = async () => {
   return (input) => setup(input, () => clientOf({}).call('GET /api/v1/status', { endpoints: 'off' }))
 }
 
-const loadSync: Loader<typeof fleet.FLEET_SYNC> = async () => {
+const loadSync: VerbLoader<typeof fleet.FLEET_SYNC> = async () => {
   const [{ sync }, { askZonesWith }] = await Promise.all([
     import('@windrose/provisioning'),
     import('../check/ask-zones.ts'),
@@ -100,7 +100,7 @@ const ENDPOINT: Verb = {
   verbs: [
     runs(change.ENDPOINT_ADD, async () => (await import('../sources/source-verbs.ts')).addEndpoint),
     runs(change.ENDPOINT_REMOVE, async () => (await import('../sources/source-verbs.ts')).removeEndpoint),
-    runs(change.ENDPOINT_LIST, async () => (await import('../sources/source-verbs.ts')).listEndpoints),
+    runs(change.ENDPOINT_LIST, async () => (await import('../sources/source-verbs.ts')).showEndpoints),
   ],
 }
 
@@ -151,7 +151,7 @@ const DNSSEC: Verb = {
   verbs: [
     runs(manage.DNSSEC_GENERATE, async () => (await import('../keys/dnssec-verbs.ts')).generateKey),
     runs(manage.DNSSEC_IMPORT, async () => (await import('../keys/dnssec-verbs.ts')).importKey),
-    runs(manage.DNSSEC_LIST, async () => (await import('../keys/dnssec-verbs.ts')).listKeys),
+    runs(manage.DNSSEC_LIST, async () => (await import('../keys/dnssec-verbs.ts')).listZoneKeys),
     runs(manage.DNSSEC_DS, async () => (await import('../keys/dnssec-verbs.ts')).printDs),
     runs(manage.DNSSEC_ROLLOVER, async () => (await import('../keys/dnssec-verbs.ts')).rollOver),
   ],
@@ -177,7 +177,7 @@ const STORE: Verb = {
 }
 
 /** All verbs, in the order of `windrose --help`. */
-export const GROUPS: readonly VerbGroup[] = [
+export const VERB_GROUPS: readonly VerbGroup[] = [
   {
     heading: 'Get started:',
     verbs: [

@@ -1,6 +1,6 @@
 import { InvalidArgumentError } from 'commander'
 import { defineVerb } from './define-verb.ts'
-import { addValue, JSON_AND_FLEET, JSON_OPTION, OVERRULE_OPTION, TEAM_OPTION, wholeNumber } from './parameters.ts'
+import { addValue, JSON_AND_FLEET, JSON_OPTION, OVERRULE_OPTION, readWholeNumber, TEAM_OPTION } from './parameters.ts'
 
 /* The verbs that change nothing: they show the present state, or the effect of a change in advance. */
 
@@ -209,8 +209,8 @@ export const REPLAY = defineVerb({
   examples: ['queries.log --candidate new.yaml', 'queries.log --current old.yaml --candidate new.yaml'],
 })
 
-function numberOption(help: string, value: number): { help: string; parse: typeof wholeNumber; default: number } {
-  return { help, parse: wholeNumber, default: value }
+function numberOption(help: string, value: number): { help: string; parse: typeof readWholeNumber; default: number } {
+  return { help, parse: readWholeNumber, default: value }
 }
 
 export const DIFF_ANSWERS = defineVerb({

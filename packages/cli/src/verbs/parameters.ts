@@ -36,14 +36,14 @@ export const NAMESPACE_OPTION = {
 }
 
 /** Reads the value of an option, from 0 to 999,999,999. */
-export function wholeNumber(text: string): number {
+export function readWholeNumber(text: string): number {
   if (!/^\d{1,9}$/.test(text)) throw new InvalidArgumentError('Expected a whole number.')
   return Number(text)
 }
 
 /** Like `readWholeNumber`, for options where 0 makes no sense. */
-export function numberAboveZero(text: string): number {
-  const value = wholeNumber(text)
+export function readNumberAboveZero(text: string): number {
+  const value = readWholeNumber(text)
   if (value === 0) throw new InvalidArgumentError('Expected a whole number above 0.')
   return value
 }

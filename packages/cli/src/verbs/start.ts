@@ -8,8 +8,8 @@ import {
   JSON_AND_API,
   JSON_OPTION,
   NAMESPACE_OPTION,
-  numberAboveZero,
-  wholeNumber,
+  readNumberAboveZero,
+  readWholeNumber,
 } from './parameters.ts'
 
 /* The verbs for the first steps, and those that run a server. */
@@ -190,7 +190,7 @@ export const AGENT = defineVerb({
       help: 'resolver for host names, ADDRESS or ADDRESS:PORT; repeat for several (default: the system resolvers)',
       parse: addWords,
     },
-    '--max-running <count>': { help: 'maximum number of concurrent probes', parse: numberAboveZero },
+    '--max-running <count>': { help: 'maximum number of concurrent probes', parse: readNumberAboveZero },
     ...METRICS_OPTION,
     '--ca-file <file>': 'CA certificates (PEM) to verify the stores',
   },
@@ -253,7 +253,7 @@ export const NOTIFY_TEST = defineVerb({
     '--team <name>': "test only this team's receivers (default: the token's team)",
     '--commands': 'also test the receivers that run a command; by default they are skipped',
     '--heartbeats': 'send no message, but call each heartbeat once and print its reply',
-    '--hold <seconds>': { help: 'keep the test alert open this long, at most 300', parse: wholeNumber, default: 0 },
+    '--hold <seconds>': { help: 'keep the test alert open this long, at most 300', parse: readWholeNumber, default: 0 },
     ...JSON_AND_API,
   },
   examples: ['', '--commands --hold 60', '--team shop', '--heartbeats'],

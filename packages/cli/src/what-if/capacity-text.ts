@@ -1,29 +1,29 @@
 import type { DemandBody, SimulatedServiceBody, SimulationBody } from '@windrose/api'
 import { WEIGHT_HEADINGS } from '@windrose/messages'
-import { numberTable } from '@windrose/terminal'
+import { formatNumberTable } from '@windrose/terminal'
 import { formatAlignedPercent, formatLargeNumber } from '@windrose/text'
-import { formatRate } from './print-shares.ts'
+import { formatRate } from './format-shares.ts'
 
 /** Compares the capacities of sites with their shares of the clients; empty if no site has a capacity. */
-export function capacityText(
+export function formatCapacities(
   { by, capacity: capacities }: SimulatedServiceBody['weighted'],
   isChange: boolean,
 ): string {
   if (capacities.length === 0) return ''
-  const rows = capacities.map((one) => {
-    const fullNow = one.holdsBefore === null ? '' : formatRate(one.holdsBefore)
-    const fullThen = one.holdsAfter === null ? '' : formatRate(one.holdsAfter)
+  const rows = capacities.map((capacity) => {
+    const fullNow = capacity.holdsBefore === null ? '' : formatRate(capacity.holdsBefore)
+    const fullThen = capacity.holdsAfter === null ? '' : formatRate(capacity.holdsAfter)
     return [
-      one.site,
-      formatLargeNumber(one.capacity),
-      one.capacityShare === null ? '?' : formatAlignedPercent(one.capacityShare),
-      formatAlignedPercent(one.after),
+      capacity.site,
+      formatLargeNumber(capacity.capacity),
+      capacity.capacityShare === null ? '?' : formatAlignedPercent(capacity.capacityShare),
+      formatAlignedPercent(capacity.after),
       ...(isChange ? [fullNow, fullThen] : [fullThen]),
-      one.over === true ? 'more clients than capacity' : '',
+      capacity.over === true ? 'more clients than capacity' : '',
     ]
   })
   const full = isChange ? ['FULL AT BEFORE', 'AFTER'] : ['FULL AT']
-  const text = numberTable(
+  const text = formatNumberTable(
     ['SITE', 'CAPACITY', 'CAPACITY SHARE', WEIGHT_HEADINGS[by].toUpperCase(), ...full, ''],
     rows,
     isChange ? 5 : 4,
@@ -32,7 +32,7 @@ export function capacityText(
 }
 
 /** Formats the measured load of the sites, and what the change would make of it. */
-export function loadsText(loads: SimulationBody['loads']): string {
+export function formatLoads(loads: SimulationBody['loads']): string {
   const rows = loads.map(({ site, unit, before, after, limit }) => [
     site,
     before === null ? '?' : formatLargeNumber(before),
@@ -41,11 +41,11 @@ export function loadsText(loads: SimulationBody['loads']): string {
     unit === 'queries' ? 'QPS' : unit,
     after !== null && after > limit ? 'OVER CAPACITY' : '',
   ])
-  return numberTable(['SITE', 'LOAD BEFORE', 'AFTER', 'LIMIT', '', ''], rows, 3)
+  return formatNumberTable(['SITE', 'LOAD BEFORE', 'AFTER', 'LIMIT', '', ''], rows, 3)
 }
 
 /** Formats the effect of recorded queries on the sites. */
-export function demandText(demand: DemandBody): string {
+export function formatDemand(demand: DemandBody): string {
   const { queries, others, seconds, sites, badLines, badLinesLeftOut } = demand
   const serving = sites.filter(({ queriesBefore, queriesAfter }) => queriesBefore > 0 || queriesAfter > 0)
   const bad = badLines.length + badLinesLeftOut
@@ -64,7 +64,7 @@ export function demandText(demand: DemandBody): string {
     site.capacity === null ? '' : formatLargeNumber(site.capacity),
     site.exceeded === true ? 'OVER CAPACITY' : '',
   ])
-  const text = numberTable(['SITE', 'QUERIES BEFORE', 'AFTER', 'CAPACITY', ''], rows, 3)
+  const text = formatNumberTable(['SITE', 'QUERIES BEFORE', 'AFTER', 'CAPACITY', ''], rows, 3)
   const noTimes =
     seconds === null ? '\nSome lines have no time, so the query rate cannot be compared with the capacity.' : ''
   return `${lines.join(', ')}\n${text}${noTimes}`

@@ -32,7 +32,7 @@ export async function fromServer<Request extends { readonly config?: string | un
   const { config } = request
   const askWithTexts = async (file: string): Promise<Body> => {
     // Most questions have no candidate, and need no code to read one.
-    const { readTexts } = await import('./read-texts.ts')
+    const { readConfigurationTexts: readTexts } = await import('./read-texts.ts')
     return ask({ ...request, files: await readTexts(file) })
   }
   try {

@@ -7,7 +7,7 @@ import type { InputOf } from '../verbs/define-verb.ts'
 import type { SIMULATE } from '../verbs/inspect.ts'
 import { fromConfiguration, fromServer } from './from-configuration.ts'
 import { badLinesOf, noteSampled, readQueries, reportBadLines } from './read-queries.ts'
-import { simulationText } from './simulation-text.ts'
+import { formatSimulation } from './simulation-text.ts'
 
 /** `windrose simulate`. Returns the exit code: `refused` if a line of the queries is unreadable. */
 export async function simulate(input: InputOf<typeof SIMULATE>): Promise<ExitCode> {
@@ -31,7 +31,7 @@ export async function simulate(input: InputOf<typeof SIMULATE>): Promise<ExitCod
   const code = log === undefined ? ExitCode.done : reportBadLines(input.queries!, badLinesOf(log))
   if (input.svg !== undefined || input.html !== undefined) await writePictures(body, input)
   if (input.json === true) printJson(body)
-  else print(simulationText(body))
+  else print(formatSimulation(body))
   return code
 }
 
@@ -62,7 +62,7 @@ async function writePictures(body: SimulationBody, { html, svg }: InputOf<typeof
   const [service, ...others] = body.services
   if (svg !== undefined) {
     if (service === undefined || others.length > 0) {
-      const names = body.services.map((one) => one.service).join(', ')
+      const names = body.services.map((service) => service.service).join(', ')
       throw new CommandFailure(`a picture shows one service: choose one with --service (${names})`, ExitCode.usage)
     }
     const { drawPicture } = await import('./picture/draw-picture.ts')

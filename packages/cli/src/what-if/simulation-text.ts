@@ -1,23 +1,26 @@
 import type { FamiliesBody, MoveBody, PopulationBody, SimulatedServiceBody, SimulationBody } from '@windrose/api'
 import { WEIGHT_HEADINGS, WEIGHT_NOTES } from '@windrose/messages'
-import { numberTable, paint } from '@windrose/terminal'
+import { formatNumberTable, paint } from '@windrose/terminal'
 import { formatAlignedPercent, formatLargeNumber } from '@windrose/text'
-import { capacityText, demandText, loadsText } from './capacity-text.ts'
-import { formatSite, shareAt } from './print-shares.ts'
+import { formatCapacities, formatDemand, formatLoads } from './capacity-text.ts'
+import { formatShareAt, formatSiteLabel } from './format-shares.ts'
 
 /** Formats a simulation: for each service where its clients go, which of them move, and the effect on the sites. */
-export function simulationText(body: SimulationBody): string {
+export function formatSimulation(body: SimulationBody): string {
   const alike = new Map<string, string[]>()
   const shown = body.services.filter(({ service, sameAs, queries }) => {
     if (sameAs === undefined || (queries?.units ?? 0) > 0) return true
     alike.getOrInsert(sameAs, []).push(service)
     return false
   })
-  const parts = [headText(body), ...shown.map((one) => serviceText(one, body, alike.get(one.service) ?? []))]
+  const parts = [
+    headText(body),
+    ...shown.map((service) => serviceText(service, body, alike.get(service.service) ?? [])),
+  ]
   const isEstimate = body.services.some(({ weighted }) => weighted.by !== 'queries' && weighted.moved > 0)
   const basis = isEstimate ? '\nThe load after the change is estimated by population.' : ''
-  if (body.loads.length > 0 && body.changes.length > 0) parts.push(loadsText(body.loads) + basis)
-  if (body.demand !== null) parts.push(demandText(body.demand))
+  if (body.loads.length > 0 && body.changes.length > 0) parts.push(formatLoads(body.loads) + basis)
+  if (body.demand !== null) parts.push(formatDemand(body.demand))
   else if (body.services.some(({ weighted }) => weighted.capacity.length > 0))
     parts.push('Add --queries FILE to compare the capacities with recorded traffic.')
   parts.push([...body.notes.map((note) => `note: ${note}`), footText(body)].join('\n'))
@@ -53,7 +56,7 @@ function serviceText(
     const named = namedText(service.named)
     if (named !== '') parts.push(named)
   }
-  const capacity = capacityText(service.weighted, isChange)
+  const capacity = formatCapacities(service.weighted, isChange)
   if (capacity !== '') parts.push(capacity)
   return parts.join('\n\n')
 }
@@ -93,14 +96,14 @@ function sitesTable(populations: readonly NamedPopulation[], isChange: boolean):
   const when = isChange ? (['before', 'after'] as const) : (['before'] as const)
   const headings = populations.flatMap(({ name }) => (isChange ? [`${name} BEFORE`, 'AFTER'] : [name]))
   const rows = [...sites].map((site) => [
-    formatSite(site),
-    ...populations.flatMap(({ population }) => when.map((moment) => shareAt(population[moment], site))),
+    formatSiteLabel(site),
+    ...populations.flatMap(({ population }) => when.map((moment) => formatShareAt(population[moment], site))),
   ])
   const totals = populations.flatMap(({ population }) => [
     formatLargeNumber(population.units),
     ...(isChange ? [''] : []),
   ])
-  return numberTable(['SITE', ...headings], [...rows, ['total', ...totals]])
+  return formatNumberTable(['SITE', ...headings], [...rows, ['total', ...totals]])
 }
 
 function movesTable(populations: readonly NamedPopulation[]): string {
@@ -114,11 +117,11 @@ function movesTable(populations: readonly NamedPopulation[]): string {
     .map((key) => [key, ...populations.map(({ population }) => share(population, key))])
     .toArray()
   const all = ['total', ...populations.map(({ population }) => formatAlignedPercent(population.moved))]
-  return numberTable(['MOVES', ...populations.map(({ name }) => name)], [...rows, all])
+  return formatNumberTable(['MOVES', ...populations.map(({ name }) => name)], [...rows, all])
 }
 
 function formatMove({ from, to }: Pick<MoveBody, 'from' | 'to'>): string {
-  return `${formatSite(from)} -> ${formatSite(to)}`
+  return `${formatSiteLabel(from)} -> ${formatSiteLabel(to)}`
 }
 
 /** The countries and networks with most moved clients. */
@@ -148,7 +151,7 @@ function areaTable<Area extends FamiliesBody>(
     return [nameOf(area), ...moved, move === undefined ? '' : formatMove(move)]
   })
   const more = moving.length + leftOut - rows.length
-  const text = numberTable([heading, '/24s MOVED', 'SHARE', '/48s MOVED', 'SHARE', 'LARGEST MOVE'], rows, 4)
+  const text = formatNumberTable([heading, '/24s MOVED', 'SHARE', '/48s MOVED', 'SHARE', 'LARGEST MOVE'], rows, 4)
   return more > 0 ? `${text}\nand ${formatLargeNumber(more)} more` : text
 }
 

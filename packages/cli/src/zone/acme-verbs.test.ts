@@ -1,6 +1,6 @@
 import { withSurroundings } from '@windrose/terminal'
 import { capture } from '../../../terminal/src/testing/capture.ts'
-import { failureOf, NotConnected } from '../client/request-failures.ts'
+import { NotConnected, responseFailure } from '../client/request-failures.ts'
 import { cleanUpChallenge, presentChallenge } from './acme-verbs.ts'
 
 /** `respond` gets the seconds since the start, and returns fields of the response. */
@@ -104,7 +104,7 @@ describe.each([presentChallenge, cleanUpChallenge])('%p with two given servers',
     ['b', 403],
     ['b', 404],
   ])('fails if %s refuses with %d', async (name, status) => {
-    const { end, asked } = await playOnBoth(verb, failingAt(name, failureOf(status, 'no')))
+    const { end, asked } = await playOnBoth(verb, failingAt(name, responseFailure(status, 'no')))
     expect([end, asked]).toEqual([expect.stringContaining(`has not reached the running ${name}:`), ['a', 'b']])
   })
 

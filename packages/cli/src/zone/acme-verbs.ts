@@ -1,12 +1,12 @@
 import type { EffectBody } from '@windrose/api'
-import { CommandFailure, print, printJson, progress, table, userName } from '@windrose/terminal'
+import { CommandFailure, formatColumns, print, printJson, progress, userName } from '@windrose/terminal'
 import { clientOf } from '../client/api-options.ts'
 import { NotFound, requireField } from '../client/request-failures.ts'
-import { CONFIRM_MS, POLL_MS } from '../pipeline/confirmations.ts'
-import { listRefusing, type Sent, sendEverywhere, warnOfFailed } from '../pipeline/each-server.ts'
+import { CONFIRM_MS, CONFIRM_POLL_MS } from '../pipeline/confirmations.ts'
+import { listRefusing, type SentChange, sendEverywhere, warnOfFailed } from '../pipeline/each-server.ts'
 import type { DeployClient, Pipeline } from '../pipeline/pipeline.ts'
 import { realPipeline } from '../pipeline/real-pipeline.ts'
-import { formatTime, readDurationOption } from '../times.ts'
+import { formatUtcTime, readDurationOption } from '../times.ts'
 import type { InputOf } from '../verbs/define-verb.ts'
 import type { ACME_CLEANUP, ACME_LIST, ACME_PRESENT } from '../verbs/manage.ts'
 
@@ -38,7 +38,7 @@ export async function presentChallenge(
   // A server that has just died counts as running until the vantages notice, and one that restarts gets the record then.
   for (const endsAt = nowMs() + CONFIRM_MS; omitReached(running).length > 0 && nowMs() < endsAt;) {
     progress(`waiting for ${omitReached(running).join(', ')}`)
-    await sleep(POLL_MS)
+    await sleep(CONFIRM_POLL_MS)
     ;({ servers, running } = await sent.client.call('POST /api/v1/acme', { ...body, isRepeat: true }))
   }
   const have = [...new Set([...sent.servers.have, ...servers.have])]
@@ -89,7 +89,7 @@ async function sendChange<Body extends Pick<EffectBody, 'servers'>>(
   pipeline: Pipeline,
   send: (client: DeployClient) => Promise<Body>,
   listValues: (body: Body) => readonly string[],
-): Promise<Sent<Body & { readonly isAlone: boolean }>> {
+): Promise<SentChange<Body & { readonly isAlone: boolean }>> {
   const sent = await sendEverywhere<Body & { readonly isAlone: boolean }>(
     pipeline,
     async (client) => {
@@ -116,7 +116,7 @@ function namesNoOther({ have, missing }: EffectBody['servers']): boolean {
 export async function listChallenges(input: InputOf<typeof ACME_LIST>): Promise<void> {
   const client = clientOf(input)
   const { challenges } = await client.call('GET /api/v1/acme')
-  const rows = challenges.map(({ name, value, expiresAt, author }) => [name, value, formatTime(expiresAt), author])
+  const rows = challenges.map(({ name, value, expiresAt, author }) => [name, value, formatUtcTime(expiresAt), author])
   if (input.json) printJson(challenges)
-  else print(rows.length === 0 ? 'no records' : table(['NAME', 'VALUE', 'EXPIRES', 'AUTHOR'], rows))
+  else print(rows.length === 0 ? 'no records' : formatColumns(['NAME', 'VALUE', 'EXPIRES', 'AUTHOR'], rows))
 }

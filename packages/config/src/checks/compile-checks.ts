@@ -14,7 +14,7 @@ import {
 } from '@windrose/health'
 import { readAddress } from '@windrose/ip'
 import { formatDuration } from '@windrose/text'
-import { type Compilation, report, reportAtKey, reportError, reportMistake } from '../compilation.ts'
+import { type Compilation, reportAtKey, reportError, reportFinding, reportMistake } from '../compilation.ts'
 import { localDirOf, localFile } from '../files/local-file.ts'
 import { suggest } from '../problems/hint.ts'
 import type { CheckSettings } from '../schema/check.ts'
@@ -283,7 +283,12 @@ function reportFolder(compilation: Compilation, path: DocumentPath, program: str
   const isOwn = !relative(dirname(compilation.file), resolve(dirname(compilation.file), written)).startsWith('..')
   if (isOwn && localDirOf(compilation) === undefined && !compilation.isOffServer) {
     const hint = `set health.local_dir to ${dirname(written)}, and write "${program}"`
-    report(compilation, { severity: 'error', path, message: `${message}, which is not set`, hint })
+    reportFinding(compilation, { severity: 'error', path, message: `${message}, which is not set`, hint })
   } else
-    report(compilation, { severity: 'warning', path, message, hint: `put the program there, and write "${program}"` })
+    reportFinding(compilation, {
+      severity: 'warning',
+      path,
+      message,
+      hint: `put the program there, and write "${program}"`,
+    })
 }

@@ -33,7 +33,7 @@ test.each([
 ])('the check { %s } with the names { %s } asks for %j, and keeps its id', async (check, steer, hosts) => {
   const { probeTargets, checks } = await compile(check, steer)
   expect(probeTargets[0].check.impliedHosts).toEqual(hosts)
-  const idWith = (one) => makeProbeTarget('192.0.2.1', 'ipv4', one).id
+  const idWith = (variant) => makeProbeTarget('192.0.2.1', 'ipv4', variant).id
   expect([probeTargets[0].id, idWith(probeTargets[0].check)]).toEqual([idWith(checks[0]), idWith(checks[0])])
 })
 

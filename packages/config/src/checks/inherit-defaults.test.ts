@@ -67,7 +67,7 @@ test('private addresses inherit no vantages, but get those that their check name
   const pool = `192.0.2.1, 10.0.0.1, "fd00::1", { address: 192.0.2.2, check_address: 10.0.0.2 },
     { address: 10.0.0.3, check_address: 192.0.2.3 }`
   const vantagesOf = async (check) =>
-    (await compiled(ADVICE, check, pool)).probeTargets.map((one) => one.check.vantages)
+    (await compiled(ADVICE, check, pool)).probeTargets.map((target) => target.check.vantages)
   expect(await vantagesOf('type: http')).toEqual(['all', undefined, undefined, undefined, 'all'])
   expect(await vantagesOf('type: http, vantages: all')).toEqual(Array(5).fill('all'))
 })

@@ -1,6 +1,6 @@
 import { type CheckLeaf, type CheckRule, leavesOf } from '@windrose/health'
 import { isSeq } from 'yaml'
-import { type Compilation, isKnown, isLeftOut, reportError } from '../compilation.ts'
+import { type Compilation, isKnownEntry, isLeftOut, reportError } from '../compilation.ts'
 import { suggest } from '../problems/hint.ts'
 import type { CheckRuleOptions, CheckRuleSettings } from '../schema/check-rule.ts'
 import type { DocumentPath } from '../yaml/document-path.ts'
@@ -72,7 +72,7 @@ function refuseBadRule(compilation: Compilation, path: DocumentPath, rule: Check
 }
 
 function refuseUnknown(compilation: Compilation, path: DocumentPath, name: string): void {
-  if (isKnown(compilation, 'checks', name) || isLeftOut(compilation, 'checks', name)) return
+  if (isKnownEntry(compilation, 'checks', name) || isLeftOut(compilation, 'checks', name)) return
   const hint = suggest(name, () => Object.keys(compilation.settings.checks), 'give it an entry in "checks"')
   reportError(compilation, path, `there is no check "${name}"`, hint)
 }

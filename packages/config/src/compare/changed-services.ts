@@ -1,4 +1,4 @@
-import { isNested, isSame, treeOf } from './compare-settings.ts'
+import { isNested, isSameSetting, settingsTreeOf } from './compare-settings.ts'
 import type { KeptSettings } from './keep-settings.ts'
 
 /** A service uses the entries of these sections by their names. */
@@ -11,12 +11,12 @@ const LIMITED = [...NAMED, 'services', 'zones', 'teams', 'guarantees', 'notify',
  * may be affected. Equal names of different things can only add a service.
  */
 export function changedServices(before: KeptSettings, after: KeptSettings): ReadonlySet<string> | undefined {
-  const was = treeOf(before).parsed
-  const is = treeOf(after).parsed
+  const was = settingsTreeOf(before).parsed
+  const is = settingsTreeOf(after).parsed
   const changedAt = (...path: string[]): string[] => {
     const old = mappingAt(was, path)
     const now = mappingAt(is, path)
-    return Object.keys({ ...old, ...now }).filter((key) => !isSame(old[key], now[key]))
+    return Object.keys({ ...old, ...now }).filter((key) => !isSameSetting(old[key], now[key]))
   }
   if (changedAt().some((section) => !LIMITED.includes(section))) return undefined
   const usersOf = (section: string, names: ReadonlySet<unknown>): string[] =>

@@ -11,12 +11,13 @@ services:
   old: { policy: { failover: { trickle: 0.1 } }, checks: [], pools: { "1": [192.0.2.4], "2": [192.0.2.5] } }
 zones: { example.org: { records: zone, steer: { www: web }, secondaries: { tsig: tsig.key } } }
 `
-const keyOf = (octet) => `key "a" { algorithm hmac-sha256; secret "${Buffer.alloc(32, octet).toString('base64')}"; };`
+const keyFileText = (octet) =>
+  `key "a" { algorithm hmac-sha256; secret "${Buffer.alloc(32, octet).toString('base64')}"; };`
 const FILES = {
   'windrose.yaml': BASE,
   zone: ZONE_FILE,
   'networks.yaml': '[{ prefix: 10.0.0.0/8, sites: [fra] }]',
-  'tsig.key': keyOf(1),
+  'tsig.key': keyFileText(1),
 }
 
 async function changesOf(files, withMachine = true) {
@@ -52,7 +53,12 @@ test('other forms of the same values, comments and the split into files are no c
 })
 
 test('each named file whose content differs is listed, also beside a changed setting', async () => {
-  const files = { 'networks.yaml': '[]', 'tsig.key': keyOf(2), zone: `${ZONE_FILE}a TXT b\n`, ...edited('5s', '6s') }
+  const files = {
+    'networks.yaml': '[]',
+    'tsig.key': keyFileText(2),
+    zone: `${ZONE_FILE}a TXT b\n`,
+    ...edited('5s', '6s'),
+  }
   expect(await changesOf(files)).toEqual([
     'checks.up.interval is 6s, was 5s',
     'file networks.yaml changed',

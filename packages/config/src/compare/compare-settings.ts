@@ -1,4 +1,4 @@
-import { ownerOf } from '../owners.ts'
+import { settingOwner } from '../owners.ts'
 import { type DocumentPath, formatPath } from '../yaml/document-path.ts'
 import { Inherited, withInheritedValues } from './inherited-values.ts'
 import type { KeptSettings, SettingsTree } from './keep-settings.ts'
@@ -13,15 +13,15 @@ export function compareSettings(before: KeptSettings, after: KeptSettings, withM
     (before.files.get(name) ?? digest) === digest ? [] : `file ${name} changed`,
   )
   if (Buffer.compare(before.octets, after.octets) === 0) return files
-  const was = treeOf(before)
-  const is = treeOf(after)
+  const was = settingsTreeOf(before)
+  const is = settingsTreeOf(after)
   const comparison = new Comparison(was.orders, is.orders, withMachine)
   comparison.compare([], withInheritedValues(was, is), withInheritedValues(is, was))
   return [...comparison.lines, ...files, ...comparison.inheritedLines]
 }
 
 /** Parses the settings that a configuration has kept. */
-export function treeOf({ octets }: KeptSettings): SettingsTree {
+export function settingsTreeOf({ octets }: KeptSettings): SettingsTree {
   return JSON.parse(Buffer.from(octets.buffer, octets.byteOffset, octets.length).toString()) as SettingsTree
 }
 
@@ -42,25 +42,25 @@ class Comparison {
   constructor(before: SettingsTree['orders'], after: SettingsTree['orders'], withMachine: boolean) {
     this.#orders = [before, after]
     this.#withMachine = withMachine
-    const differing = Object.keys(before).filter((path) => path in after && !isSame(before[path], after[path]))
+    const differing = Object.keys(before).filter((path) => path in after && !isSameSetting(before[path], after[path]))
     this.#reordered = new Set(differing)
   }
 
   compare(path: DocumentPath, was: Value, is: Value): void {
-    if (!this.#withMachine && ownerOf(path) === 'machine') return
-    const isEqual = isSame(was.parsed, is.parsed)
+    if (!this.#withMachine && settingOwner(path) === 'machine') return
+    const isEqual = isSameSetting(was.parsed, is.parsed)
     if (isEqual && this.#reordered.size === 0) return
-    const one = formOf(was)
+    const form = formOf(was)
     const other = formOf(is)
     if (was.parsed instanceof Inherited || is.parsed instanceof Inherited) this.#compareInherited(path, was, is)
-    else if (one === 'mapping' && other === 'mapping') this.#compareMappings(path, was, is)
-    else if (one === 'list' && other === 'list') this.#compareLists(path, was, is)
+    else if (form === 'mapping' && other === 'mapping') this.#compareMappings(path, was, is)
+    else if (form === 'list' && other === 'list') this.#compareLists(path, was, is)
     else if (isOnlyItem(was) && isOnlyItem(is)) this.compare(path, onlyItem(was), onlyItem(is))
     else if (!isEqual) this.#compareForms(path, was, is)
   }
 
   #compareInherited(path: DocumentPath, was: Value, is: Value): void {
-    if (isSame(was.parsed, is.parsed)) return
+    if (isSameSetting(was.parsed, is.parsed)) return
     const [from, to] = [was, is].map(({ parsed, written }) => {
       const text = show(['check_defaults', path.at(-1)!], { parsed, written }) ?? 'a long list'
       return parsed instanceof Inherited ? `${text} (inherited)` : text
@@ -79,12 +79,13 @@ class Comparison {
 
   /** Items are found by their values, so one that is inserted does not change all that follow. */
   #compareLists(path: DocumentPath, was: Value, is: Value): void {
-    if (isSame(was.parsed, is.parsed)) {
+    if (isSameSetting(was.parsed, is.parsed)) {
       for (const i of (is.parsed as unknown[]).keys()) this.compare([...path, i], inside(was, i), inside(is, i))
       return
     }
-    const isFlat = ({ written }: Value): boolean => Array.isArray(written) && written.every((one) => !isNested(one))
-    if (isFlat(was) && isFlat(is) && [was, is].every((one) => show(path, one) !== undefined)) {
+    const isFlat = ({ written }: Value): boolean =>
+      Array.isArray(written) && written.every((element) => !isNested(element))
+    if (isFlat(was) && isFlat(is) && [was, is].every((side) => show(path, side) !== undefined)) {
       this.#describe(path, was, is)
       return
     }
@@ -109,7 +110,7 @@ class Comparison {
       const isAlike = (list: unknown): boolean =>
         Array.isArray(list) &&
         (items.length === 0 || pairItems(items, list, [itself]).some((from) => from !== undefined))
-      const key = Object.keys(long.parsed as object).find((one) => isAlike(inside(long, one).parsed))
+      const key = Object.keys(long.parsed as object).find((candidate) => isAlike(inside(long, candidate).parsed))
       return key === undefined ? undefined : { parsed: { [key]: short.parsed }, written: { [key]: short.written } }
     }
     const old = asLong(was, is)
@@ -167,24 +168,24 @@ function inside({ parsed, written }: Value, key: string | number): Value {
 /**
  * Whether two values are equal, in the order of their keys too. The schema has put its own keys in order, so only that of names is left.
  */
-export function isSame(one: unknown, other: unknown): boolean {
-  if (!isNested(one) || !isNested(other)) return one === other
-  if (Array.isArray(one) !== Array.isArray(other)) return false
-  if (Array.isArray(one)) {
-    return one.length === (other as unknown[]).length && one.every((item, i) => isSame(item, other[i as never]))
+export function isSameSetting(a: unknown, b: unknown): boolean {
+  if (!isNested(a) || !isNested(b)) return a === b
+  if (Array.isArray(a) !== Array.isArray(b)) return false
+  if (Array.isArray(a)) {
+    return a.length === (b as unknown[]).length && a.every((item, i) => isSameSetting(item, b[i as never]))
   }
-  const keys = Object.keys(one)
-  const others = Object.keys(other)
+  const keys = Object.keys(a)
+  const others = Object.keys(b)
   return (
     keys.length === others.length &&
-    keys.every((key, i) => key === others[i] && isSame(one[key as never], other[key as never]))
+    keys.every((key, i) => key === others[i] && isSameSetting(a[key as never], b[key as never]))
   )
 }
 
 function keepsOrder(old: readonly string[], now: readonly string[]): boolean {
   const were = new Set(old)
   const are = new Set(now)
-  return isSame(
+  return isSameSetting(
     old.filter((key) => are.has(key)),
     now.filter((key) => were.has(key)),
   )
@@ -201,23 +202,23 @@ function pairItems(
 ): readonly (number | undefined)[] {
   const earlier: (number | undefined)[] = now.map(() => undefined)
   const taken = new Set<number | undefined>()
-  for (const keyOf of keys) {
+  for (const toKey of keys) {
     const free = new Map<string, number[]>()
     for (let i = old.length - 1; i >= 0; i--) {
       if (taken.has(i)) continue
-      const key = JSON.stringify(keyOf(old[i], i))
+      const key = JSON.stringify(toKey(old[i], i))
       free.getOrInsert(key, []).push(i)
     }
     for (const [i, item] of now.entries()) {
-      earlier[i] ??= free.get(JSON.stringify(keyOf(item, i)))?.pop()
+      earlier[i] ??= free.get(JSON.stringify(toKey(item, i)))?.pop()
       taken.add(earlier[i])
     }
   }
   return earlier
 }
 
-type KeyOf = (item: unknown, index: number) => unknown
+type ItemKey = (item: unknown, index: number) => unknown
 
-const itself: KeyOf = (item) => item
-const firstValue: KeyOf = (item) => (isNested(item) ? Object.values(item)[0] : item)
-const position: KeyOf = (_, index) => index
+const itself: ItemKey = (item) => item
+const firstValue: ItemKey = (item) => (isNested(item) ? Object.values(item)[0] : item)
+const position: ItemKey = (_, index) => index

@@ -1,5 +1,5 @@
 import { dirname, relative, resolve } from 'node:path'
-import { shared } from '@windrose/system'
+import { toSharedMemory } from '@windrose/system'
 import { joinSettings, machinePathsIn } from '../owners.ts'
 import type { FileSettings } from '../read-file-settings.ts'
 import { formatPath } from '../yaml/document-path.ts'
@@ -33,14 +33,14 @@ export function keepSettings(
   isFleetFile: boolean,
 ): KeptSettings {
   // Both come in the same order with and without a revision. How they are split into files is no difference.
-  const [parsed, written] = [settings, document.value].map((one) => ({
-    ...(joinSettings(one, one) as object),
+  const [parsed, written] = [settings, document.value].map((tree) => ({
+    ...(joinSettings(tree, tree) as object),
     include: undefined,
   }))
   const tree: SettingsTree = { parsed, written, orders: ordersIn(document, written!) }
   const folder = dirname(resolve(file))
   return {
-    octets: shared(new TextEncoder().encode(JSON.stringify(tree))),
+    octets: toSharedMemory(new TextEncoder().encode(JSON.stringify(tree))),
     files: new Map(digests.entries().map(([path, digest]) => [relative(folder, path), digest])),
     hasMachineSettings: machinePathsIn(document.value).length > 0,
     isFleetFile,

@@ -27,13 +27,13 @@ export function stampOf(path: string): string | undefined {
 const SETTLED_MS = 2000
 
 /** The SHA-256 of a file. It is computed once. */
-export function digestOf(content: FileContent): string {
+export function contentDigest(content: FileContent): string {
   content.digest ??= hash('sha256', content.octets, 'base64url')
   return content.digest
 }
 
 /** The text of a file that is not a master file. */
-export function textOf(octets: Uint8Array): string {
+export function fileTextOf(octets: Uint8Array): string {
   return decodeText(octets)
 }
 

@@ -1,9 +1,9 @@
 import { createHash } from 'node:crypto'
 import { readdirSync } from 'node:fs'
 import { basename, dirname, join, resolve } from 'node:path'
-import { type ReadProblem, readRegularFile, reasonOf, shared } from '@windrose/system'
+import { describeFileError, type ReadProblem, readRegularFile, toSharedMemory } from '@windrose/system'
 import { matchGlob } from '@windrose/text'
-import { digestOf, type FileContent, hashText, masterTextOf, stampOf, textOf } from './file-content.ts'
+import { contentDigest, type FileContent, fileTextOf, hashText, masterTextOf, stampOf } from './file-content.ts'
 
 /** Reads text files and records their names: the revision covers all of them, and the watcher watches them. */
 export interface FileReader {
@@ -49,7 +49,7 @@ export interface Sandbox {
 }
 
 /** The files of a revision. They take the place of the disk. */
-export interface Mounted {
+export interface MountedFiles {
   readonly files: FileContents
   /** The same files as they are stored. They count for the hash, so that it is the same in every program. */
   readonly stored: FileContents
@@ -85,7 +85,7 @@ export function createFileReader(
   given: FileContents = new Map(),
   sandbox?: Sandbox,
   before: KnownFiles = new Map(),
-  mounted?: Mounted,
+  mounted?: MountedFiles,
 ): FileReader {
   const contents = new Map<string, FileContent | ReadProblem>()
   /** Files that do not count for the revision. */
@@ -106,7 +106,7 @@ export function createFileReader(
       return octets === undefined ? { problem: `cannot read ${absolute}: ${NOT_IN_REVISION}` } : { octets }
     }
     const sent = given.get(absolute)
-    if (sent !== undefined) return sent === known?.octets ? known : { octets: shared(sent) }
+    if (sent !== undefined) return sent === known?.octets ? known : { octets: toSharedMemory(sent) }
     const stamp = sandbox ? undefined : stampOf(absolute)
     if (stamp !== undefined && stamp === known?.stamp) return known
     const octets = sandbox ? NOT_SENT : readRegularFile(absolute, octetsLeft)
@@ -131,7 +131,7 @@ export function createFileReader(
 
   function read(path: string): { file: string; text: string } | ReadProblem {
     const content = contentOf(path)
-    return 'problem' in content ? content : { file: path, text: textOf(content.octets) }
+    return 'problem' in content ? content : { file: path, text: fileTextOf(content.octets) }
   }
 
   function readMaster(path: string): MasterFile | { problem: string } {
@@ -141,7 +141,7 @@ export function createFileReader(
     return {
       file: path,
       size: octets.length,
-      digest: digestOf(content),
+      digest: contentDigest(content),
       text: (end) => masterTextOf(octets.subarray(0, end)),
     }
   }
@@ -182,7 +182,7 @@ export function createFileReader(
 
   function known(path: string): string | undefined {
     const content = contents.get(resolve(path))
-    return content === undefined || 'problem' in content ? undefined : textOf(content.octets)
+    return content === undefined || 'problem' in content ? undefined : fileTextOf(content.octets)
   }
 
   return {
@@ -204,9 +204,12 @@ export function createFileReader(
     isMounted: (path) => contents.has(resolve(path)) && isMounted(path),
     known,
     files: () => [...contents.keys()],
-    contents: () => new Map([...contents].flatMap(([path, one]) => ('octets' in one ? [[path, one.octets]] : []))),
+    contents: () =>
+      new Map([...contents].flatMap(([path, content]) => ('octets' in content ? [[path, content.octets]] : []))),
     knownFiles: () =>
-      new Map([...contents].flatMap(([path, one]) => ('digest' in one && !isMounted(path) ? [[path, one]] : []))),
+      new Map(
+        [...contents].flatMap(([path, content]) => ('digest' in content && !isMounted(path) ? [[path, content]] : [])),
+      ),
     revision,
   }
 }
@@ -222,7 +225,7 @@ function matchNames(pattern: string, only: FileContents | undefined): Uint8Array
     const names = all.filter((name) => !name.startsWith('.') && matchGlob(basename(pattern), name))
     return Buffer.from(names.sort().join('\n'))
   } catch (error) {
-    return { problem: `cannot read the folder ${folder}: ${reasonOf(error)}` }
+    return { problem: `cannot read the folder ${folder}: ${describeFileError(error)}` }
   }
 }
 

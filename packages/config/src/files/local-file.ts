@@ -1,6 +1,6 @@
 import { resolve } from 'node:path'
 import { findLocalFileSync } from '@windrose/system'
-import { type Compilation, report, reportUnchecked } from '../compilation.ts'
+import { type Compilation, reportFinding, reportUnchecked } from '../compilation.ts'
 import { relativeFile } from '../values/relative-file.ts'
 import type { DocumentPath } from '../yaml/document-path.ts'
 
@@ -23,7 +23,7 @@ export function localFile(compilation: Compilation, path: DocumentPath, name: st
   } catch (error) {
     const hint = 'this server cannot run the check'
     if (compilation.isOffServer) reportUnchecked(compilation, path, `${name} is in health.local_dir of each server`)
-    else report(compilation, { severity: 'warning', path, message: (error as Error).message, hint })
+    else reportFinding(compilation, { severity: 'warning', path, message: (error as Error).message, hint })
   }
   return name
 }

@@ -1,10 +1,10 @@
 import { resolve } from 'node:path'
 import { findExposure, findTextProblem } from '@windrose/system'
-import { type Compilation, report, reportUnchecked } from '../compilation.ts'
+import { type Compilation, reportFinding, reportUnchecked } from '../compilation.ts'
 import { relativeFile } from '../values/relative-file.ts'
 import type { DocumentPath } from '../yaml/document-path.ts'
-import { sourceOf } from '../yaml/source-document.ts'
-import { digestOf } from './file-content.ts'
+import { sourceTextAt } from '../yaml/source-document.ts'
+import { contentDigest } from './file-content.ts'
 import { createFileReader } from './file-reader.ts'
 
 /** The hint of a problem with a file that only a server needs. */
@@ -28,18 +28,18 @@ export function readOwnFile(
   name: string,
   wanted: 'warning' | 'error' | 'error if it exists' = 'warning',
 ): OwnFile {
-  const file = resolve(relativeFile(sourceOf(compilation.document, path).file, name))
+  const file = resolve(relativeFile(sourceTextAt(compilation.document, path).file, name))
   if (compilation.reader.sandbox !== undefined) return { file, text: undefined }
   const read = createFileReader().read(file)
   if (!('problem' in read)) {
     const problem = findTextProblem(read.text)
     if (problem === undefined) return { file, text: read.text }
-    report(compilation, { severity: 'error', path, message: `cannot read ${file}: ${problem}` })
+    reportFinding(compilation, { severity: 'error', path, message: `cannot read ${file}: ${problem}` })
     return { file, text: undefined }
   }
   const severity = wanted !== 'error if it exists' ? wanted : read.code === 'ENOENT' ? 'warning' : 'error'
   if (read.code === 'ENOENT' && compilation.isOffServer) reportUnchecked(compilation, path, read.problem)
-  else report(compilation, { severity, path, message: read.problem, hint: SERVER_NEEDS_FILE })
+  else reportFinding(compilation, { severity, path, message: read.problem, hint: SERVER_NEEDS_FILE })
   return { file, text: undefined }
 }
 
@@ -49,7 +49,7 @@ export function readSecretFile(...asked: Parameters<typeof readOwnFile>): OwnFil
   const read = readOwnFile(...asked)
   const exposure = read.text === undefined ? undefined : findExposure(read.file)
   if (exposure !== undefined)
-    report(compilation, { severity: 'warning', path, message: exposure.problem, hint: exposure.hint })
+    reportFinding(compilation, { severity: 'warning', path, message: exposure.problem, hint: exposure.hint })
   return read
 }
 
@@ -59,6 +59,6 @@ export function readSecretFile(...asked: Parameters<typeof readOwnFile>): OwnFil
  */
 export function readCompiledSecret(...asked: Parameters<typeof readOwnFile>): OwnFile {
   const read = readSecretFile(...asked)
-  if (read.text !== undefined) asked[0].secrets?.set(read.file, digestOf({ octets: Buffer.from(read.text) }))
+  if (read.text !== undefined) asked[0].secrets?.set(read.file, contentDigest({ octets: Buffer.from(read.text) }))
   return read
 }

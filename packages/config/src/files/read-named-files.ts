@@ -5,7 +5,7 @@ import type { FileSettings } from '../read-file-settings.ts'
 import { asciiName } from '../values/ascii-host.ts'
 import { relativeFile } from '../values/relative-file.ts'
 import type { DocumentPath } from '../yaml/document-path.ts'
-import { problemAt, sourceOf } from '../yaml/source-document.ts'
+import { problemAt, sourceTextAt } from '../yaml/source-document.ts'
 import { includeFrom } from './bounded-include.ts'
 import type { FileReader, MasterFile } from './file-reader.ts'
 
@@ -30,7 +30,7 @@ export function readNamedFiles(
   let generated = 0
   const read = (path: DocumentPath, name: unknown): MasterFile | undefined => {
     if (typeof name !== 'string') return undefined
-    const found = reader.readMaster(relativeFile(sourceOf(document, path).file, name))
+    const found = reader.readMaster(relativeFile(sourceTextAt(document, path).file, name))
     if (!('problem' in found)) return found
     problems.push(problemAt(document, { severity: 'error', path, message: found.problem }))
     return undefined

@@ -9,7 +9,7 @@ import {
   missingFamilies,
   openDatabase,
 } from '@windrose/geo'
-import { type Compilation, report, reportError, reportUnchecked } from '../compilation.ts'
+import { type Compilation, reportError, reportFinding, reportUnchecked } from '../compilation.ts'
 import { relativeFile } from '../values/relative-file.ts'
 import type { DocumentPath } from '../yaml/document-path.ts'
 import { listsSites, reportLines } from './read-network-csv.ts'
@@ -40,7 +40,7 @@ function openDefault(compilation: Compilation, updated: string): Database[] | un
   let database = openIncluded(compilation)
   if (database === undefined) return undefined
   const warn = (message: string, hint: string): void =>
-    report(compilation, { severity: 'warning', path: ['geo'], message, hint })
+    reportFinding(compilation, { severity: 'warning', path: ['geo'], message, hint })
   for (const name of Object.values(updatedFiles(updated))) {
     const file = allowedDatabase(compilation, name)
     if (file === undefined || !existsSync(file)) continue
@@ -121,7 +121,7 @@ export function includedAmong(databases: readonly string[], updated: string): st
 }
 
 function allowedDatabase({ reader: { sandbox } }: Compilation, file: string): string | undefined {
-  return sandbox === undefined ? file : sandbox.databases.find((one) => basename(one) === basename(file))
+  return sandbox === undefined ? file : sandbox.databases.find((allowed) => basename(allowed) === basename(file))
 }
 
 function warnOfMissingFamilies(compilation: Compilation, databases: readonly Database[]): void {
@@ -134,7 +134,7 @@ function warnOfMissingFamilies(compilation: Compilation, databases: readonly Dat
   for (const family of missing) {
     const clients = family === 'ipv4' ? 'IPv4' : 'IPv6'
     const message = `none of them knows ${clients} addresses: their clients cannot be located`
-    report(compilation, { severity: 'warning', path: DATABASES, message })
+    reportFinding(compilation, { severity: 'warning', path: DATABASES, message })
   }
 }
 

@@ -1,9 +1,9 @@
 import { hash } from 'node:crypto'
 import { resolve } from 'node:path'
-import { asnOf, type Database, groupRows, LEARNT_LIFE_MS, readLearnt } from '@windrose/geo'
+import { asnOfGroup, type Database, groupRows, LEARNT_LIFE_MS, readLearnt } from '@windrose/geo'
 import { findTextProblem } from '@windrose/system'
-import { type Compilation, report, reportError } from '../compilation.ts'
-import type { Learnt, Site } from '../configuration.ts'
+import { type Compilation, reportError, reportFinding } from '../compilation.ts'
+import type { LearntFile, Site } from '../configuration.ts'
 import { relativeFile } from '../values/relative-file.ts'
 
 /** Compiles `geo.learnt`. A missing file is only a warning: `windrose learn` needs the configuration to make the first one. */
@@ -11,13 +11,13 @@ export function compileLearnt(
   compilation: Compilation,
   sites: readonly Site[],
   databases: readonly Database[] | undefined,
-): Learnt | undefined {
+): LearntFile | undefined {
   const { learnt: name } = compilation.settings.geo
   if (name === undefined) return undefined
   const path = ['geo', 'learnt']
   const file = resolve(relativeFile(compilation.document.source.file, name))
   const warn = (message: string, hint: string): void =>
-    report(compilation, { severity: 'warning', path, message, hint })
+    reportFinding(compilation, { severity: 'warning', path, message, hint })
   const content = compilation.reader.read(file)
   if ('problem' in content) {
     const isMissing = content.code === 'ENOENT' || compilation.reader.sandbox !== undefined
@@ -47,7 +47,7 @@ export function compileLearnt(
   const until = read.madeAt + LEARNT_LIFE_MS
   const knowsNetworks = databases?.some(({ schema }) => schema.fields.asn.length > 0) ?? true
   if (until <= Date.now()) warn(`${file} is older than two weeks, and is not used`, 'run "windrose learn" again')
-  else if (!knowsNetworks && groups.keys().some((group) => asnOf(group) !== undefined)) {
+  else if (!knowsNetworks && groups.keys().some((group) => asnOfGroup(group) !== undefined)) {
     warn(`${file} has groups by AS number, and no database knows AS numbers`, 'add an ASN database to geo.databases')
   }
   // The indexes of sites are part of the map.

@@ -1,7 +1,7 @@
 import type { Database, MapRule, NetworkRow } from '@windrose/geo'
 import { type Address, formatPrefix, readPrefix } from '@windrose/ip'
 import type { Position, Problem } from '@windrose/text'
-import { type Compilation, isKnown, report, reportError } from '../compilation.ts'
+import { type Compilation, isKnownEntry, reportError, reportFinding } from '../compilation.ts'
 import type { Site } from '../configuration.ts'
 import { type Hint, hintFields, suggest } from '../problems/hint.ts'
 import type { Vantage } from '../process/health-configuration.ts'
@@ -12,7 +12,7 @@ import type { DocumentPath } from '../yaml/document-path.ts'
 import { readList } from '../yaml/read-document.ts'
 import { type DocumentFinding, positionOf, problemAt, type SourceDocument } from '../yaml/source-document.ts'
 import { embeddingProblem } from './embedding-prefix.ts'
-import { listsSites, networksOfTable, readTable, reportLines } from './read-network-csv.ts'
+import { listsSites, networksOfTable, readTableFile, reportLines } from './read-network-csv.ts'
 
 /** The networks of the configuration, then those of the files that it names, then the private ones of geofeeds. */
 export function compileNetworks(
@@ -37,7 +37,7 @@ export function compileNetworks(
     const message = `${here} networks in this file make every check and reload slow`
     const hint = 'move them to a file of their own: networks: [networks.yaml]'
     const path = ['geo', 'networks']
-    report(compilation, { severity: 'warning', path, message, hint })
+    reportFinding(compilation, { severity: 'warning', path, message, hint })
   }
   geo.networks.forEach((entry, i) => {
     const path = ['geo', 'networks', i]
@@ -112,7 +112,7 @@ function problemInSlice(slice: SourceDocument, finding: DocumentFinding, skipped
 }
 
 function addFile(compilation: Compilation, known: Known, name: string, path: DocumentPath): void {
-  const rows = readTable(compilation, name)
+  const rows = readTableFile(compilation, name)
   if (rows === undefined) {
     for (const found of readNetworkFile(compilation, name, path)) addRule(compilation, known, found)
     return
@@ -143,7 +143,7 @@ function addRule(compilation: Compilation, known: Known, found: FoundNetwork): v
   }
   const indexes = entry.sites.flatMap((name, i) => {
     const index = sites.findIndex((site) => site.name === name)
-    if (index !== -1 || isKnown(compilation, 'sites', name)) return [index]
+    if (index !== -1 || isKnownEntry(compilation, 'sites', name)) return [index]
     const hint = suggest(name, () => sites.map((site) => site.name))
     note('error', ['sites', i], `there is no site "${name}"`, hint)
     return []
@@ -195,7 +195,7 @@ function* readNetworkFile(compilation: Compilation, name: string, path: Document
   }
   if (read.text === '') {
     const hint = 'write it again; if it is meant to have no networks, write []'
-    report(compilation, { severity: 'warning', path, message: `${name} is empty`, hint })
+    reportFinding(compilation, { severity: 'warning', path, message: `${name} is empty`, hint })
   }
   let skipped = 0
   for (const { document, problems } of readList(read.file, read.text)) {

@@ -14,12 +14,12 @@ import { decodeText } from '@windrose/system'
 import { findUnreadable } from '@windrose/text'
 import type { Compilation } from '../compilation.ts'
 import type { Site } from '../configuration.ts'
-import { issueMessage, textsOf } from '../schema/findings.ts'
+import { issueMessage, issueTexts } from '../schema/findings.ts'
 import { type NetworkSettings, networkFileSchema } from '../schema/geo.ts'
 import { relativeFile } from '../values/relative-file.ts'
 
 /** The rows of a CSV file or geofeed that the configuration names; undefined if the file is neither, or cannot be read. */
-export function readTable(compilation: Compilation, name: string): NetworkRow[] | TableProblem | undefined {
+export function readTableFile(compilation: Compilation, name: string): NetworkRow[] | TableProblem | undefined {
   const octets = isYamlName(name) ? undefined : octetsOf(compilation, name)
   if (octets === undefined) return undefined
   const areSites = siteTest(compilation)
@@ -101,7 +101,7 @@ export function* networksOfTable(
     hasPlace(row) && !sitesOf(row).some((name) => names.has(name.toLowerCase()))
   const { placed, problems } = placeRows(rows.filter(goesByPlace), placeInIncluded)
   const nearestFirst = orderOfSites(sites, compilation.settings.geo.distance !== 'great_circle')
-  const places = new Map(placed.map((one) => [one.line, one]))
+  const places = new Map(placed.map((row) => [row.line, row]))
   const withoutSite: TableProblem[] = []
   let isAnyUsable = false
   for (const row of rows) {
@@ -132,7 +132,7 @@ export function* networksOfTable(
       continue
     }
     const issue = error.issues[0]!
-    const { message, hint } = textsOf(issue)
+    const { message, hint } = issueTexts(issue)
     const problem = `${String(issue.path[0])}: ${message}${hint === undefined ? '' : `; ${hint}`}`
     reportLines(compilation, 'error', file, [{ line, problem }])
   }

@@ -26,6 +26,6 @@ export function readPrefixAt(compilation: Compilation, path: DocumentPath, text:
 }
 
 /** A prefix list; undefined if there are no prefixes, because a list takes half a megabyte. */
-export function listAny(prefixes: readonly Prefix[]): PrefixList | undefined {
+export function prefixListOrNone(prefixes: readonly Prefix[]): PrefixList | undefined {
   return prefixes.length === 0 ? undefined : buildPrefixList(prefixes)
 }

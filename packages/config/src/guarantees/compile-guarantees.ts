@@ -8,7 +8,7 @@ import { embeddingProblem } from '../geo/embedding-prefix.ts'
 import { listAreaGroups, membersOfArea } from '../geo/named-areas.ts'
 import { type Hint, suggest } from '../problems/hint.ts'
 import type { GuaranteeSettings } from '../schema/guarantees.ts'
-import { noService } from '../services/draft-service.ts'
+import { explainNoService } from '../services/draft-service.ts'
 import { servicesWithin } from '../services/nest-services.ts'
 import type { DocumentPath } from '../yaml/document-path.ts'
 import { problemAt } from '../yaml/source-document.ts'
@@ -101,7 +101,7 @@ function findServices(
   if (found.length === 0 && !isLeftOut(compilation, 'services', name)) {
     const { message, hint } = isPoolReference(name)
       ? { message: `no name is steered to "${name}"`, hint: 'name the whole service' }
-      : noService(services, name)
+      : explainNoService(services, name)
     reportError(compilation, [...path, 'service'], message, hint)
   }
   return found

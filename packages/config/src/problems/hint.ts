@@ -1,6 +1,6 @@
 import type { Problem } from '@windrose/text'
 import { didYouMean } from './did-you-mean.ts'
-import { isError } from './is-error.ts'
+import { isErrorProblem } from './is-error.ts'
 
 /** A "did you mean" that is not computed yet. Comparing every wrong name of a file with every known one can take minutes. */
 interface Suggestion {
@@ -37,7 +37,10 @@ export function withSuggestions(problems: readonly Hinted[]): readonly Problem[]
 /** The first problems, errors before warnings if there are too many. */
 export function shownProblems(problems: readonly Problem[]): readonly Problem[] {
   if (problems.length <= SHOWN_MAX) return problems
-  return [...problems.filter(isError), ...problems.filter((one) => !isError(one))].slice(0, SHOWN_MAX)
+  return [...problems.filter(isErrorProblem), ...problems.filter((problem) => !isErrorProblem(problem))].slice(
+    0,
+    SHOWN_MAX,
+  )
 }
 
 const SHOWN_MAX = 100

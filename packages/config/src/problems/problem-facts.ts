@@ -17,7 +17,7 @@ export function withFacts(problem: Problem, facts: ProblemFacts): Problem {
 }
 
 /** The facts that `withFacts` has attached to a problem. */
-export function factsOf(problem: Problem & { readonly [FACTS]?: ProblemFacts }): ProblemFacts {
+export function problemFacts(problem: Problem & { readonly [FACTS]?: ProblemFacts }): ProblemFacts {
   return problem[FACTS] ?? {}
 }
 
@@ -26,7 +26,7 @@ export function factsOf(problem: Problem & { readonly [FACTS]?: ProblemFacts }):
  * somebody hands in. What a server has stored must stay usable, so there it remains a warning.
  */
 export function asMistake(problem: Problem): Problem {
-  return withFacts(problem, { ...factsOf(problem), isMistake: true })
+  return withFacts(problem, { ...problemFacts(problem), isMistake: true })
 }
 
 const FACTS: unique symbol = Symbol('facts')

@@ -4,14 +4,14 @@ import {
   formatAddress,
   formatSocketAddress,
   isLoopback,
-  isWildcard,
+  isUnspecifiedAddress,
   type Prefix,
   readAddress,
   readSocketAddress,
   type SocketAddress,
 } from '@windrose/ip'
-import { modeOf } from '@windrose/system'
-import { type Compilation, report, reportAtKey, reportError } from '../compilation.ts'
+import { fileModeOf } from '@windrose/system'
+import { type Compilation, reportAtKey, reportError, reportFinding } from '../compilation.ts'
 import type { ControlConfiguration } from '../configuration.ts'
 import { readOwnFile, readSecretFile } from '../files/own-file.ts'
 import { readPrefixes } from '../geo/read-prefixes.ts'
@@ -46,10 +46,10 @@ export function compileControl(compilation: Compilation, taken: readonly SocketA
   } else if (listen.length > 0 && !listen.some(isLoopback)) {
     // On others they would need a token, and trust in the certificate.
     const message = 'commands on this machine, "systemctl reload" and package upgrades need a loopback address'
-    const hint = listen.some(({ address }) => isWildcard(address))
+    const hint = listen.some(({ address }) => isUnspecifiedAddress(address))
       ? "list 127.0.0.1:8053 and this machine's own address instead"
       : 'add 127.0.0.1:8053'
-    report(compilation, { severity: 'warning', path: ['control', 'listen'], message, hint })
+    reportFinding(compilation, { severity: 'warning', path: ['control', 'listen'], message, hint })
   }
   const { url } = compilation.settings.control
   return {
@@ -141,9 +141,9 @@ function checkTokens(compilation: Compilation, name: string): string {
   const tokens = text === undefined ? [] : readTokens(text)
   if ('problem' in tokens) reportError(compilation, path, `${file}: ${tokens.problem}`)
   // It holds only hashes, which everybody may read.
-  if (text !== undefined && (modeOf(file) & 0o002) !== 0) {
+  if (text !== undefined && (fileModeOf(file) & 0o002) !== 0) {
     const message = `${file} is world-writable`
-    report(compilation, { severity: 'warning', path, message, hint: `run: chmod o-w ${file}` })
+    reportFinding(compilation, { severity: 'warning', path, message, hint: `run: chmod o-w ${file}` })
   }
   return file
 }

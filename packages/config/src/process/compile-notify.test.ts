@@ -2,7 +2,13 @@ import { dirname, join } from 'node:path'
 import { rootCertificates } from 'node:tls'
 import fc from 'fast-check'
 import { readWritten } from '../testing/written-configuration.ts'
-import { readAuthorities, readMailServer, readReceiverUrl, readRoutingKey, readUrlFile } from './receiver-values.ts'
+import {
+  readMailServer,
+  readReceiverAuthorities,
+  readReceiverUrl,
+  readRoutingKey,
+  readUrlFile,
+} from './receiver-values.ts'
 
 test('messages go to a URL, to the URL in a file, or to a command', async () => {
   const { configuration, problems } = await readWritten(`notify:
@@ -119,7 +125,7 @@ test.each([
   ['file with a URL', readUrlFile, 'https://hooks.example.com/secret?sig=a%2Fb'],
   ['mail server', readMailServer, 'smtps://mail.example.com:465'],
   ['routing key', readRoutingKey, '0123456789abcdef'.repeat(2)],
-  ['certificate', readAuthorities, rootCertificates[0]],
+  ['certificate', readReceiverAuthorities, rootCertificates[0]],
 ])('a %s is read despite white space, and a damaged one is never quoted', async (_, read, valid) => {
   const space = fc.string({ unit: fc.constantFrom(' ', '\t', '\r\n', '\n') })
   expect(read(valid)).toHaveProperty('value')

@@ -1,21 +1,21 @@
 import { accessSync, constants } from 'node:fs'
 import { resolve } from 'node:path'
-import { reasonOf } from '@windrose/system'
+import { describeFileError } from '@windrose/system'
 import { formatFirst, matchGlob } from '@windrose/text'
-import { type Compilation, report, reportAtKey, reportError } from '../compilation.ts'
+import { type Compilation, reportAtKey, reportError, reportFinding } from '../compilation.ts'
 import type { Configuration, NotifyTarget, ReceiverFile, ReceiverUrl } from '../configuration.ts'
 import { readOwnFile, readSecretFile } from '../files/own-file.ts'
 import { teamOfService } from '../ownership/team-of-service.ts'
 import { NOTIFY_DEFAULTS } from '../schema/notify.ts'
 import { relativeFile } from '../values/relative-file.ts'
 import type { DocumentPath } from '../yaml/document-path.ts'
-import { sourceOf } from '../yaml/source-document.ts'
+import { sourceTextAt } from '../yaml/source-document.ts'
 import { withReceiverDefaults } from './receiver-defaults.ts'
 import { compileAuth, compileHeaders, loadReceiverFile } from './receiver-headers.ts'
 import {
   type ReceiverValue,
-  readAuthorities,
   readMailServer,
+  readReceiverAuthorities,
   readReceiverUrl,
   readRoutingKey,
   readUrlFile,
@@ -30,7 +30,7 @@ export function compileNotify(compilation: Compilation, known: Known): Pick<Conf
   const written = compilation.settings.notify.flatMap((entry, i): NotifyTarget[] => {
     const path = ['notify', i]
     const { url, url_file: urlFile, command, format, labels, from, to, services, team, problems, failovers } = entry
-    const addresses = [url, urlFile, command].filter((one) => one !== undefined).length
+    const addresses = [url, urlFile, command].filter((address) => address !== undefined).length
     if (addresses > 1 || (addresses === 0 && format !== 'pagerduty')) {
       reportError(compilation, path, 'expected either "url", "url_file" or "command"')
       return []
@@ -90,7 +90,7 @@ function compileUrl(
   if ('problem' in read) reportError(compilation, [...path, 'url'], read.problem, `for example ${example}`)
   const inFile = load('url_file', readUrlFile)
   const routingKey = load('routing_key_file', readRoutingKey)
-  const ca = load('ca_file', readAuthorities)
+  const ca = load('ca_file', readReceiverAuthorities)
   const auth = compileAuth(compilation, path, entry)
   const headers = compileHeaders(compilation, path, entry)
   return {
@@ -141,21 +141,26 @@ function warnOfUnmatched(
 ): void {
   if (lacksTeam(team, known)) {
     const hint = 'name a team of "teams"'
-    report(compilation, { severity: 'warning', path: [...path, 'team'], message: `there is no team "${team}"`, hint })
+    reportFinding(compilation, {
+      severity: 'warning',
+      path: [...path, 'team'],
+      message: `there is no team "${team}"`,
+      hint,
+    })
     return
   }
   for (const [i, pattern] of patterns.entries()) {
     if (matchesService(pattern, team, known)) continue
     const hint = 'name a service of "services"; "*" stands for any characters'
     const message = `"${pattern}" matches no service${formatOwner(team)}`
-    report(compilation, { severity: 'warning', path: [...path, 'services', i], message, hint })
+    reportFinding(compilation, { severity: 'warning', path: [...path, 'services', i], message, hint })
   }
 }
 
 /** Why a receiver would miss pages that it is meant to get, if so: a misspelt or renamed service or team pages nobody. */
 export function findServicesProblem({ services = [], team }: NotifyTarget, known: Known): string | undefined {
   if (lacksTeam(team, known)) return `there is no team "${team}": correct "team" of the receiver`
-  const unknown = services.filter((pattern) => !matchesService(pattern, team, known)).map((one) => `"${one}"`)
+  const unknown = services.filter((pattern) => !matchesService(pattern, team, known)).map((pattern) => `"${pattern}"`)
   return unknown.length === 0
     ? undefined
     : `no service${formatOwner(team)} matches ${formatFirst(unknown, 3)} in "services" of the receiver`
@@ -217,14 +222,14 @@ const OWN_LABELS = ['alertname', 'site', 'server']
 /** The absolute path of a command; a name without a slash is looked up in PATH when the server runs it. */
 function findCommand(compilation: Compilation, path: DocumentPath, command: string): string {
   if (!command.includes('/')) return command
-  const file = resolve(relativeFile(sourceOf(compilation.document, path).file, command))
+  const file = resolve(relativeFile(sourceTextAt(compilation.document, path).file, command))
   if (compilation.reader.sandbox !== undefined) return file
   try {
     accessSync(file, constants.X_OK)
   } catch (error) {
-    const message = `cannot run ${file}: ${reasonOf(error)}`
+    const message = `cannot run ${file}: ${describeFileError(error)}`
     const hint = 'the server runs this file without arguments'
-    report(compilation, { severity: 'warning', path: [...path, 'command'], message, hint })
+    reportFinding(compilation, { severity: 'warning', path: [...path, 'command'], message, hint })
   }
   return file
 }

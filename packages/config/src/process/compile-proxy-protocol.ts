@@ -1,5 +1,11 @@
-import { formatSocketAddress, isLoopback, isWildcard, readSocketAddress, type SocketAddress } from '@windrose/ip'
-import { type Compilation, report, reportError, reportMistake } from '../compilation.ts'
+import {
+  formatSocketAddress,
+  isLoopback,
+  isUnspecifiedAddress,
+  readSocketAddress,
+  type SocketAddress,
+} from '@windrose/ip'
+import { type Compilation, reportError, reportFinding, reportMistake } from '../compilation.ts'
 import type { ProxyProtocol } from '../configuration.ts'
 import { readPrefixAt } from '../geo/read-prefixes.ts'
 
@@ -35,7 +41,12 @@ export function compileProxyProtocol(
     const prefix = readPrefixAt(compilation, path, text)
     if (prefix?.length === 0 && !listen.every(isLoopback)) {
       const message = `${text} lets any sender claim any address, also one that may transfer zones`
-      report(compilation, { severity: 'warning', path, message, hint: 'list only the addresses of your proxies' })
+      reportFinding(compilation, {
+        severity: 'warning',
+        path,
+        message,
+        hint: 'list only the addresses of your proxies',
+      })
     }
     return prefix ?? []
   })
@@ -53,5 +64,5 @@ export function compileProxyProtocol(
 /** Whether the kernel refuses to bind both. */
 function overlaps(a: SocketAddress, b: SocketAddress): boolean {
   if (a.port !== b.port || a.family !== b.family) return false
-  return a.address === b.address || isWildcard(a.address) || isWildcard(b.address)
+  return a.address === b.address || isUnspecifiedAddress(a.address) || isUnspecifiedAddress(b.address)
 }

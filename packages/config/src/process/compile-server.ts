@@ -13,7 +13,7 @@ import type { TsigKey } from '@windrose/nameserver'
 import { type Compilation, reportError } from '../compilation.ts'
 import type { ServerConfiguration } from '../configuration.ts'
 import { readCompiledSecret } from '../files/own-file.ts'
-import { listAny, readPrefixes } from '../geo/read-prefixes.ts'
+import { prefixListOrNone, readPrefixes } from '../geo/read-prefixes.ts'
 import type { ServerSettings } from '../schema/server.ts'
 import { relativeFile } from '../values/relative-file.ts'
 import type { Secondaries } from '../zones/compile-secondaries.ts'
@@ -58,9 +58,11 @@ export function compileServer(
       cookieSecrets: server.cookie_secrets.flatMap((name, i) => compileCookieSecret(compilation, name, i)),
       rateLimit: {
         ...server.rate_limit,
-        exempt: listAny(readPrefixes(compilation, ['server', 'rate_limit', 'exempt'], server.rate_limit.exempt)),
+        exempt: prefixListOrNone(
+          readPrefixes(compilation, ['server', 'rate_limit', 'exempt'], server.rate_limit.exempt),
+        ),
       },
-      primaries: listAny(
+      primaries: prefixListOrNone(
         transfers.flatMap(({ primaries }) => primaries.map(({ address }) => readPrefix(address)!.prefix)),
       ),
       tsigKeys: [...transfers, ...secondaries, ...updates].flatMap(({ key }): readonly TsigKey[] =>

@@ -1,5 +1,5 @@
 import { readRedisUrl, type StoreAccess } from '@windrose/system'
-import { type Compilation, report, reportAtKey, reportError } from '../compilation.ts'
+import { type Compilation, reportAtKey, reportError, reportFinding } from '../compilation.ts'
 import { readOwnFile, readSecretFile } from '../files/own-file.ts'
 import type { StoreSettings } from '../schema/store.ts'
 import { withoutUndefined } from '../values/without-undefined.ts'
@@ -55,7 +55,7 @@ function checkUrl(compilation: Compilation, store: StoreSettings, path: Document
   if (url.password === undefined) return
   if (store.password_file === undefined) {
     const hint = 'put it into a file, and name that in "password_file"'
-    report(compilation, { severity: 'warning', path: urlPath, message: 'holds a password', hint })
+    reportFinding(compilation, { severity: 'warning', path: urlPath, message: 'holds a password', hint })
   } else {
     const message = 'holds a password, and there is a "password_file" too'
     reportError(compilation, urlPath, message, 'remove it from the URL')

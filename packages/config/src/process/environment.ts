@@ -1,6 +1,6 @@
 import type { Problem } from '@windrose/text'
 import * as z from 'zod'
-import { textsOf } from '../schema/findings.ts'
+import { issueTexts } from '../schema/findings.ts'
 import { nameSchema, textSchema } from '../schema/name.ts'
 import { nsidSchema, serverSchema } from '../schema/server.ts'
 import type { Settings } from '../schema/settings.ts'
@@ -38,7 +38,7 @@ export function withMachineSettings(settings: Settings, env: Environment, proble
     if (text === '') return before
     const read = schema.safeParse(text)
     if (read.success) return read.data(before)
-    const { message, hint } = textsOf(read.error.issues[0]!)
+    const { message, hint } = issueTexts(read.error.issues[0]!)
     const position = { file: name, line: 1, column: 1 }
     problems.push({ severity: 'error', position, message, ...(hint === undefined ? {} : { hint }), sourceLine: text })
     return before

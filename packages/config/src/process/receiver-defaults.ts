@@ -3,7 +3,9 @@ import { NOTIFY_DEFAULTS } from '../schema/notify.ts'
 
 /** Gives each receiver the `problems` and the `page_after` that suit its kind, unless it sets them. */
 export function withReceiverDefaults(targets: readonly NotifyTarget[]): readonly NotifyTarget[] {
-  const withTickets = targets.filter((one) => (one.problems === undefined ? !mayRing(one) : one.problems === 'ticket'))
+  const withTickets = targets.filter((target) =>
+    target.problems === undefined ? !mayRing(target) : target.problems === 'ticket',
+  )
   return targets.map((target) => ({
     problems: mayRing(target) && withTickets.some((other) => covers(other, target)) ? 'off' : 'ticket',
     pageAfterMs: isReadByPeople(target) ? NOTIFY_DEFAULTS.pageAfterMs : 0,
@@ -26,5 +28,5 @@ function covers(wide: NotifyTarget, narrow: NotifyTarget): boolean {
   if (wide.team !== undefined && wide.team !== narrow.team) return false
   const { services } = wide
   if (services === undefined) return true
-  return wide.team === narrow.team && narrow.services?.every((one) => services.includes(one)) === true
+  return wide.team === narrow.team && narrow.services?.every((pattern) => services.includes(pattern)) === true
 }

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { readWritten } from '../testing/written-configuration.ts'
-import { readHeaderValue, readPassword, readToken } from './receiver-values.ts'
+import { readBearerToken, readHeaderValue, readPassword } from './receiver-values.ts'
 
 const URL = 'url: "http://a.example"'
 
@@ -44,7 +44,7 @@ test.each([
 
 test.each([
   ['header', readHeaderValue],
-  ['token', readToken],
+  ['token', readBearerToken],
   ['password', readPassword],
 ])(
   'a %s is read without the white space around it, and a second line is refused but not quoted',

@@ -1,8 +1,8 @@
-import { type Compilation, report, reportAtKey } from '../compilation.ts'
+import { type Compilation, reportAtKey, reportFinding } from '../compilation.ts'
 import type { ReceiverFile, ReceiverUrl } from '../configuration.ts'
 import { readSecretFile } from '../files/own-file.ts'
 import type { DocumentPath } from '../yaml/document-path.ts'
-import { type ReceiverValue, readHeaderValue, readPassword, readToken } from './receiver-values.ts'
+import { type ReceiverValue, readBearerToken, readHeaderValue, readPassword } from './receiver-values.ts'
 
 type Entry = Compilation['settings']['notify'][number]
 
@@ -11,7 +11,7 @@ export function compileAuth(compilation: Compilation, path: DocumentPath, { auth
   if (auth === undefined) return undefined
   const { user, password_file: password, token_file: token } = auth
   if (token !== undefined && user === undefined && password === undefined)
-    return { user, secret: loadReceiverFile(compilation, [...path, 'auth', 'token_file'], token, readToken) }
+    return { user, secret: loadReceiverFile(compilation, [...path, 'auth', 'token_file'], token, readBearerToken) }
   if (token === undefined && user !== undefined && password !== undefined)
     return { user, secret: loadReceiverFile(compilation, [...path, 'auth', 'password_file'], password, readPassword) }
   const message = 'expected either "user" and "password_file", or "token_file"'
@@ -58,6 +58,6 @@ export function loadReceiverFile(
   const loaded = open(compilation, path, name)
   const found = loaded.text === undefined ? undefined : read(loaded.text)
   if (found !== undefined && 'problem' in found)
-    report(compilation, { severity: 'warning', path, message: `${loaded.file}: ${found.problem}` })
+    reportFinding(compilation, { severity: 'warning', path, message: `${loaded.file}: ${found.problem}` })
   return loaded
 }

@@ -53,7 +53,7 @@ export function readHeaderValue(text: string): ReceiverValue {
 }
 
 /** Reads a bearer token. Some services use more characters than RFC 6750 2.1 allows. */
-export function readToken(text: string): ReceiverValue {
+export function readBearerToken(text: string): ReceiverValue {
   return readLine(text, 'token', /^[!-~]+$/, 'only the token in printable ASCII, without "Bearer", spaces or comments')
 }
 
@@ -71,7 +71,7 @@ function readLine(text: string, what: string, pattern: RegExp, expected: string)
 const LINE_MAX = 16_384
 
 /** Reads certificates in PEM (RFC 7468). Node.js would take any text, and then trust nobody. */
-export function readAuthorities(text: string): ReceiverValue {
+export function readReceiverAuthorities(text: string): ReceiverValue {
   const blocks = [...text.matchAll(/-----BEGIN CERTIFICATE-----([^-]+)-----END CERTIFICATE-----/g)]
   const value = blocks.map(([, base64]) => formatCertificate(base64!)).join('')
   return value === ''

@@ -48,8 +48,8 @@ test('each token of a file keeps its own start, or its lack of one', async () =>
   const sha256 = fc.stringMatching(/^([0-9]{64}|[0-9a-f]{64})$/)
   const token = fc.record({ sha256, expires: time, issued: time }, { requiredKeys: ['sha256', 'expires'] })
   await fc.assert(
-    fc.property(fc.uniqueArray(token, { selector: (one) => one.sha256 }), (drawn) => {
-      const tokens = drawn.map((one, i) => ({ name: `t${i}`, role: 'read', ...one }))
+    fc.property(fc.uniqueArray(token, { selector: (kept) => kept.sha256 }), (drawn) => {
+      const tokens = drawn.map((kept, i) => ({ name: `t${i}`, role: 'read', ...kept }))
       expect(readTokens(formatTokens(tokens))).toEqual(tokens)
     }),
   )

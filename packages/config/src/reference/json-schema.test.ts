@@ -6,9 +6,9 @@ import { jsonSchemaOf } from '../schema/allowed-keys.ts'
 import { configurationSchema } from '../schema/settings.ts'
 import { teamFileSchema } from '../schema/team.ts'
 import { listSchemaKeys } from '../testing/schema-keys.ts'
+import { formatType } from './format-type.ts'
 import { configurationJsonSchema } from './json-schema.ts'
-import { listKeys } from './list-keys.ts'
-import { formatType } from './print-type.ts'
+import { listConfigKeys } from './list-keys.ts'
 
 interface Node {
   readonly description?: string
@@ -46,10 +46,10 @@ describe('the JSON Schema', () => {
 
 describe('the reference of the keys', () => {
   const page = readFileSync(join(__dirname, '../../../../docs/configuration-keys.md'), 'utf8')
-  const keys = listKeys(jsonSchemaOf(configurationSchema))
+  const keys = listConfigKeys(jsonSchemaOf(configurationSchema))
   const entryOf = (path: string) => page.split(/^#+ /m).find((entry) => entry.startsWith(`\`${path}\`\n`))
   const unstated = (schema: z.ZodType) =>
-    listKeys(jsonSchemaOf(schema)).flatMap(({ path, isRequired, defaultText }) =>
+    listConfigKeys(jsonSchemaOf(schema)).flatMap(({ path, isRequired, defaultText }) =>
       isRequired || defaultText ? [] : path,
     )
 

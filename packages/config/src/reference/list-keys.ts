@@ -25,7 +25,7 @@ export interface ListedKey {
  *
  * A default that the code applies after the schema is the end of the description: `Default: TEXT.` Editors show it too.
  */
-export function listKeys(root: JsonSchema): readonly ListedKey[] {
+export function listConfigKeys(root: JsonSchema): readonly ListedKey[] {
   const keys: ListedKey[] = []
   const titles = new Set<string>()
   const walk = (node: JsonSchema, outer: string, way: readonly string[]): void => {

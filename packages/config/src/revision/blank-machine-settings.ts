@@ -1,5 +1,5 @@
 import { isCollection, isMap, isNode, isSeq, type Node, type Pair, parseDocument, visit } from 'yaml'
-import { ownerOf } from '../owners.ts'
+import { settingOwner } from '../owners.ts'
 import { aliasTargets } from '../yaml/alias-targets.ts'
 import { findComments } from '../yaml/find-comments.ts'
 import { keyText } from '../yaml/mapping-pairs.ts'
@@ -29,7 +29,7 @@ export function blankMachineSettings(original: string): string {
   const kept: unknown[] = []
   const sort = (pair: Pair, section: readonly string[], isFlow: boolean | undefined): void => {
     const path = [...section, keyText(pair)]
-    const owner = ownerOf(path)
+    const owner = settingOwner(path)
     const { value } = pair
     if (owner === 'fleet') kept.push(value)
     else if (owner === 'both' && isMap(value)) for (const inner of value.items) sort(inner, path, value.flow)
@@ -53,7 +53,7 @@ export function blankMachineSettings(original: string): string {
     if (used.has(node)) return
     if (isMap(node)) for (const pair of node.items) prunePair(pair, node.flow)
     if (!isSeq(node)) return
-    for (const item of node.items.filter((one) => isNode(one))) {
+    for (const item of node.items.filter((child) => isNode(child))) {
       if (hasUsed(item)) prune(item)
       else if (item.range![1] > item.range![0])
         ranges.push({ start: item.range![0], end: item.range![1], instead: '~' })
@@ -65,7 +65,7 @@ export function blankMachineSettings(original: string): string {
 
 function isOfFleet(pair: Pair, section: readonly string[]): boolean {
   const path = [...section, keyText(pair)]
-  const owner = ownerOf(path)
+  const owner = settingOwner(path)
   return owner === 'both'
     ? isMap(pair.value) && pair.value.items.every((inner) => isOfFleet(inner, path))
     : owner === 'fleet'

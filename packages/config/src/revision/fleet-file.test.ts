@@ -36,9 +36,9 @@ test.each([
 ])('an own file that includes %s is served and packed like one file with both', async (_, fleet) => {
   const path = write({ 'windrose.yaml': OWN, 'gslb.yaml': fleet, 'one.yaml': MACHINE + fleet })
   const two = await readConfiguration(path('windrose.yaml'))
-  const one = await readConfiguration(path('one.yaml'))
+  const single = await readConfiguration(path('one.yaml'))
   expect(two.problems).toEqual([])
-  const { revision, bareRevision, listen, server, stateDir } = one.configuration
+  const { revision, bareRevision, listen, server, stateDir } = single.configuration
   expect(two.configuration).toMatchObject({ revision, bareRevision, listen, server, stateDir })
   const packed = await packRevision(path('windrose.yaml'))
   expect(packed).toEqual({ files: { 'windrose.yaml': fleet, zone: ZONE_FILE }, filesFormat: FILES_FORMAT })
@@ -121,14 +121,14 @@ zones:
 
 test('hashes of machine settings do not depend on how a value is written, and show no secret', async () => {
   const outline = (text) => outlineFile(write({ 'a.yaml': text })('a.yaml')).machineSettings
-  const one = outline('listen: 127.0.0.1:53\nnotify: [{ url: "http://127.0.0.1/secret", labels: { a: x, b: y } }]')
+  const first = outline('listen: 127.0.0.1:53\nnotify: [{ url: "http://127.0.0.1/secret", labels: { a: x, b: y } }]')
   expect(
     outline('listen: [127.0.0.1:53]\nnotify: [{ labels: { b: y, a: x }, url: "http://127.0.0.1/secret" }]'),
-  ).toEqual(one)
-  expect(Object.keys(one)).toEqual(['listen', 'notify'])
-  expect(JSON.stringify(one)).not.toContain('secret')
+  ).toEqual(first)
+  expect(Object.keys(first)).toEqual(['listen', 'notify'])
+  expect(JSON.stringify(first)).not.toContain('secret')
   const { machineDigests } = (await readWritten(`listen: 127.0.0.1:53\n${GEO}`)).configuration
-  expect([machineDigests.listen === one.listen, machineDigests.notify === one.notify]).toEqual([true, false])
+  expect([machineDigests.listen === first.listen, machineDigests.notify === first.notify]).toEqual([true, false])
 })
 
 test('a revision is laid out without the gaps of its comments, and still counts as the same', async () => {

@@ -1,10 +1,10 @@
 import { dirname, join, relative, resolve } from 'node:path'
 import type { Problem } from '@windrose/text'
-import type { FileReader, Mounted } from '../files/file-reader.ts'
+import type { FileReader, MountedFiles } from '../files/file-reader.ts'
 import { machinePathsIn } from '../owners.ts'
 import { type FileSettings, joinFiles, readFileSettings } from '../read-file-settings.ts'
 import { problemAt } from '../yaml/source-document.ts'
-import { findLocalThings, type LocalThing, localFileTest } from './local-things.ts'
+import { findMachineResources, localFileTest, type MachineResource } from './machine-resources.ts'
 import { MAIN_FILE, mountFiles, mountRevision, type RevisionFiles } from './revision-files.ts'
 
 /** A revision's main file lies beside the server's own, so that relative paths mean the same in both. It is never on the disk. */
@@ -13,7 +13,7 @@ export function mainFileBeside(file: string): string {
 }
 
 /** What the compilation of a revision may read: its own files, and from the disk what the server's own file names. */
-export function mountBeside(own: FileSettings, revision: RevisionFiles): Mounted {
+export function mountBeside(own: FileSettings, revision: RevisionFiles): MountedFiles {
   const files = mountRevision(revision, mainFileBeside(own.file))
   const isNamed = localFileTest(own)
   const isLocal = (path: string): boolean => isNamed(path) || (revision.isOwn === true && !files.has(path))
@@ -35,8 +35,8 @@ export function joinRevision(
   if (fleet === undefined) return undefined
   if (isOwn) return joinFiles(fleet, own)
   const { document } = fleet
-  const keyOf = ({ kind, name }: LocalThing): string => `${kind} ${name}`
-  const allowed = new Set(findLocalThings(own).map(keyOf))
+  const thingKey = ({ kind, name }: MachineResource): string => `${kind} ${name}`
+  const allowed = new Set(findMachineResources(own).map(thingKey))
   const refusals = [
     ...machinePathsIn(document.value).map((path) => ({
       path,
@@ -44,11 +44,11 @@ export function joinRevision(
       message: 'a revision cannot have machine settings',
       hint: `set it in ${file} on each server`,
     })),
-    ...findLocalThings(fleet)
-      .filter((thing) => !allowed.has(keyOf(thing)))
+    ...findMachineResources(fleet)
+      .filter((thing) => !allowed.has(thingKey(thing)))
       .map((thing) => ({
         path: thing.path,
-        message: `the server's local configuration does not name the ${keyOf(thing)}`,
+        message: `the server's local configuration does not name the ${thingKey(thing)}`,
         hint: `add it to ${own.fleetFile ?? file} on each server first`,
       })),
   ]

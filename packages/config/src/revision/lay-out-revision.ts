@@ -26,7 +26,7 @@ export function layOutRevision(revision: RevisionFiles): LaidOutRevision {
   if (read !== undefined) {
     const yaml = new Set(reader.files())
     const networks = new Set(
-      read.settings.geo.networks.flatMap((one) => (typeof one === 'string' ? resolve(FOLDER, one) : [])),
+      read.settings.geo.networks.flatMap((entry) => (typeof entry === 'string' ? resolve(FOLDER, entry) : [])),
     )
     const tidy = (tidyYaml: (text: string) => string): RevisionFiles['files'] =>
       Object.fromEntries(
@@ -46,15 +46,15 @@ export function layOutRevision(revision: RevisionFiles): LaidOutRevision {
   const main = read?.fleetFile === undefined ? MAIN_FILE : relative(FOLDER, read.fleetFile)
   const patterns = [read?.settings.include ?? []]
     .flat()
-    .map((one) => relative(FOLDER, resolve(FOLDER, one)))
-    .filter((one) => basename(one).includes('*') && !one.startsWith('../'))
+    .map((pattern) => relative(FOLDER, resolve(FOLDER, pattern)))
+    .filter((pattern) => basename(pattern).includes('*') && !pattern.startsWith('../'))
   return {
     main: files[main] ?? '',
     others: new Map(Object.entries(files).filter(([name]) => name !== main && name !== MAIN_FILE)),
-    folders: [...new Set(patterns.map((one) => dirname(one)))],
+    folders: [...new Set(patterns.map((pattern) => dirname(pattern)))],
     isMatched: (name) =>
       !basename(name).startsWith('.') &&
-      patterns.some((one) => dirname(one) === dirname(name) && matchGlob(basename(one), basename(name))),
+      patterns.some((pattern) => dirname(pattern) === dirname(name) && matchGlob(basename(pattern), basename(name))),
   }
 }
 

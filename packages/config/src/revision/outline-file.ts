@@ -4,7 +4,7 @@ import { readNamedFiles } from '../files/read-named-files.ts'
 import { machineDigests, machinePathsIn } from '../owners.ts'
 import { stateDirOf } from '../process/state-dir.ts'
 import { type FileSettings, readFileSettings } from '../read-file-settings.ts'
-import { findLocalThings } from './local-things.ts'
+import { findMachineResources } from './machine-resources.ts'
 import { MAIN_FILE, mountRevision, type RevisionFiles } from './revision-files.ts'
 
 /** What a command must know of a configuration that it does not compile. Paths are absolute. */
@@ -14,7 +14,7 @@ export interface FileOutline {
   readonly stateDir: string
   /** A hash of each machine setting that the file sets, by its key. */
   readonly machineSettings: Readonly<Record<string, string>>
-  /** The files, programs and addresses of the machine that its fleet settings name, as `listLocalThings` has them. */
+  /** The files, programs and addresses of the machine that its fleet settings name, as `listMachineResources` has them. */
   readonly localThings: readonly string[]
   /** Lists the file with its included files, zone files, steer files and files of networks. */
   readonly listFiles: () => readonly string[]
@@ -40,7 +40,7 @@ export function outlineFile(file: string): FileOutline | undefined {
 }
 
 /** What a configuration in memory names of its machine. The same things have the same texts in any folder. */
-export function listLocalThings(revision: RevisionFiles): readonly string[] {
+export function listMachineResources(revision: RevisionFiles): readonly string[] {
   const file = resolve('/revision', MAIN_FILE)
   const reader = createFileReader(undefined, mountRevision(revision, file), { databases: [] })
   const read = readFileSettings(file, { reader, problems: [] })
@@ -49,7 +49,7 @@ export function listLocalThings(revision: RevisionFiles): readonly string[] {
 
 function nameThings(read: FileSettings): readonly string[] {
   const folder = dirname(resolve(read.file))
-  return findLocalThings(read).map(
+  return findMachineResources(read).map(
     ({ kind, name }) => `${kind} ${name.startsWith(folder) ? name.slice(folder.length) : name}`,
   )
 }

@@ -2,13 +2,13 @@ import { realpathSync } from 'node:fs'
 import { dirname, relative, resolve } from 'node:path'
 import { FILES_FORMAT } from '@windrose/migrations'
 import type { Problem } from '@windrose/text'
-import { textOf } from '../files/file-content.ts'
+import { fileTextOf } from '../files/file-content.ts'
 import { createFileReader, type FileContents, type FileReader } from '../files/file-reader.ts'
 import { digestOfContents, readAgain } from '../files/read-again.ts'
 import { readNamedFiles } from '../files/read-named-files.ts'
 import { formatFleetSettings, joinSettings } from '../owners.ts'
 import { hideForeignText } from '../problems/hide-foreign-text.ts'
-import { isError } from '../problems/is-error.ts'
+import { isErrorProblem } from '../problems/is-error.ts'
 import { type FileSettings, readFileSettings } from '../read-file-settings.ts'
 import { blankMachineSettings } from './blank-machine-settings.ts'
 import { findInlineSecrets } from './inline-secrets.ts'
@@ -60,10 +60,10 @@ interface Unpackable {
 function readAndPack(file: string, reader: FileReader): Record<'revision' | 'bare', RevisionFiles> | Unpackable {
   const problems: Problem[] = []
   const read = readFileSettings(file, { reader, problems })
-  if (read === undefined || problems.some(isError)) return { problems: problems.filter(isError) }
+  if (read === undefined || problems.some(isErrorProblem)) return { problems: problems.filter(isErrorProblem) }
   const { revision, bare, problems: found, secrets } = packFiles(read, reader, true)
   if (revision !== undefined && bare !== undefined) return { revision, bare }
-  return { problems: [...secrets.filter(isError), ...hideForeignText(found, file)] }
+  return { problems: [...secrets.filter(isErrorProblem), ...hideForeignText(found, file)] }
 }
 
 /** The result of packing. Without a revision, one of the lists has an error. */
@@ -86,7 +86,7 @@ export function packFiles(read: FileSettings, reader: FileReader, findsErrors = 
   const own = read.fleetFile && resolve(read.file)
   const isFile = ([path]: readonly [string, unknown]): boolean => !path.includes('*') && path !== own
   const yamlTexts = new Map(
-    [...reader.contents()].filter(isFile).map(([path, octets]) => [path, blankMachineSettings(textOf(octets))]),
+    [...reader.contents()].filter(isFile).map(([path, octets]) => [path, blankMachineSettings(fileTextOf(octets))]),
   )
   const secrets = [...yamlTexts].flatMap(([path, text]) =>
     findInlineSecrets(path === resolve(file) ? file : path, text),
@@ -97,7 +97,7 @@ export function packFiles(read: FileSettings, reader: FileReader, findsErrors = 
   })
   const { problems, excess } = readNamedFiles(read, reader, findsErrors)
   if (excess !== undefined) return { problems: [excess], secrets }
-  if (problems.length > 0 || secrets.some(isError)) return { problems, secrets }
+  if (problems.length > 0 || secrets.some(isErrorProblem)) return { problems, secrets }
 
   const files = new Map<string, string>()
   const bareFiles = new Map<string, string>()
@@ -150,6 +150,6 @@ export function hasSettingsOf(revision: RevisionFiles, { file, settings }: FileS
   const reader = createFileReader(undefined, mountRevision(revision, file), { databases: [] })
   const problems: Problem[] = []
   const again = readFileSettings(file, { reader, problems })
-  if (again === undefined || problems.some(isError)) return false
+  if (again === undefined || problems.some(isErrorProblem)) return false
   return formatFleetSettings(joinSettings(again.settings, settings)) === formatFleetSettings(settings)
 }

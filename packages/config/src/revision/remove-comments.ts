@@ -1,15 +1,15 @@
 import { resolve } from 'node:path'
 import { withoutTableComments } from '@windrose/geo'
-import { digestOf, masterTextOf, textOf } from '../files/file-content.ts'
+import { contentDigest, fileTextOf, masterTextOf } from '../files/file-content.ts'
 import type { FileReader } from '../files/file-reader.ts'
 import { isYamlName, siteTest } from '../geo/read-network-csv.ts'
 import { formatFleetSettings } from '../owners.ts'
 import type { FileSettings } from '../read-file-settings.ts'
 import { relativeFile } from '../values/relative-file.ts'
 import type { DocumentPath } from '../yaml/document-path.ts'
-import { sourceOf } from '../yaml/source-document.ts'
+import { sourceTextAt } from '../yaml/source-document.ts'
 import { blankComments } from './blank-machine-settings.ts'
-import { localFileTest } from './local-things.ts'
+import { localFileTest } from './machine-resources.ts'
 import { octetsOfText, REVISION_OCTETS_MAX } from './revision-files.ts'
 
 /**
@@ -20,7 +20,7 @@ export function commentRemover(read: FileSettings): (path: string, octets: Uint8
   const { document, settings } = read
   const removers = new Map<string, (text: string) => string>()
   const add = (path: DocumentPath, name: unknown, remove: (text: string) => string): void => {
-    if (typeof name === 'string') removers.set(resolve(relativeFile(sourceOf(document, path).file, name)), remove)
+    if (typeof name === 'string') removers.set(resolve(relativeFile(sourceTextAt(document, path).file, name)), remove)
   }
   for (const [apex, zone] of Object.entries(settings.zones)) {
     add(['zones', apex, 'steer_file'], zone.steer_file, withoutSteerComments)
@@ -33,7 +33,7 @@ export function commentRemover(read: FileSettings): (path: string, octets: Uint8
   }
   return (path, octets) => {
     const remove = removers.get(path)
-    const text = remove === undefined ? masterTextOf(octets) : textOf(octets)
+    const text = remove === undefined ? masterTextOf(octets) : fileTextOf(octets)
     const bare = (remove ?? withoutMasterComments)(text)
     return bare === text ? octets : octetsOfText(bare)
   }
@@ -60,7 +60,10 @@ export function bareDigestsOf(read: FileSettings, reader: FileReader): ReadonlyM
   const digests = new Map(named.flatMap((path) => (contents.has(path) ? [] : [[path, 'missing']])))
   reader.revision(read.file, '', (path, octets) => {
     const isAsIs = edit === undefined || isLocal(path)
-    return void digests.set(path, digestOf(isAsIs ? (known.get(path) ?? { octets }) : { octets: edit(path, octets) }))
+    return void digests.set(
+      path,
+      contentDigest(isAsIs ? (known.get(path) ?? { octets }) : { octets: edit(path, octets) }),
+    )
   })
   return digests
 }

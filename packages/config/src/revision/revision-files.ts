@@ -27,13 +27,13 @@ const PATH_MAX = 1024
 /** Checks a value from a request, a store or the disk. It does not compile the files. */
 export function readRevisionFiles(value: unknown): RevisionFiles | Invalid {
   const { files, filesFormat, teams } = (value ?? {}) as Readonly<Record<string, unknown>>
-  const texts = readTexts(files)
+  const texts = readRevisionTexts(files)
   if ('problem' in texts) return texts
   const own = typeof filesFormat === 'number' && filesFormat >= 1 ? { ...texts, filesFormat } : texts
   if (!Object.hasOwn(own.files, MAIN_FILE)) return { problem: `the revision has no ${MAIN_FILE}` }
   if (teams === undefined) return own
-  const read = Object.entries(teams ?? {}).map(([team, one]) => [team, readTeamFiles(one)] as const)
-  const [wrong] = read.find(([, one]) => one === undefined) ?? []
+  const read = Object.entries(teams ?? {}).map(([team, teamFiles]) => [team, readTeamFiles(teamFiles)] as const)
+  const [wrong] = read.find(([, teamFiles]) => teamFiles === undefined) ?? []
   if (wrong !== undefined) return { problem: `invalid files of team ${JSON.stringify(wrong.slice(0, 100))}` }
   return { ...own, teams: Object.fromEntries(read) as TeamsFiles }
 }
@@ -44,14 +44,14 @@ interface Invalid {
 
 function readTeamFiles(value: unknown): TeamFiles | undefined {
   const { files, previous, isOverruled } = (value ?? {}) as Partial<TeamFiles>
-  const now = readTexts(files)
-  const before = previous && readTexts(previous)
+  const now = readRevisionTexts(files)
+  const before = previous && readRevisionTexts(previous)
   if ('problem' in now || (before && 'problem' in before)) return undefined
   return { ...now, ...(before && { previous: before.files }), ...(isOverruled === true && { isOverruled }) }
 }
 
 /** Checks texts by relative path. */
-export function readTexts(files: unknown): Pick<RevisionFiles, 'files'> | Invalid {
+export function readRevisionTexts(files: unknown): Pick<RevisionFiles, 'files'> | Invalid {
   if (typeof files !== 'object' || files === null || Array.isArray(files)) {
     return { problem: 'invalid revision: expected { files: { PATH: TEXT } }' }
   }
@@ -83,7 +83,9 @@ function isInside(path: string): boolean {
 export function textOfOctets(octets: Uint8Array): string {
   const buffer = Buffer.from(octets)
   if (isUtf8(buffer)) return buffer.toString()
-  return buffer.toString('latin1').replace(/[\x80-\xff]/g, (one) => String.fromCharCode(0xdc00 + one.charCodeAt(0)))
+  return buffer
+    .toString('latin1')
+    .replace(/[\x80-\xff]/g, (character) => String.fromCharCode(0xdc00 + character.charCodeAt(0)))
 }
 
 /** The octets of a text from `textOfOctets`. */

@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path'
 import { formatProblems } from '@windrose/system'
 import fc from 'fast-check'
 import { parse } from 'yaml'
-import { ownerOf } from '../owners.ts'
+import { settingOwner } from '../owners.ts'
 import { readConfiguration } from '../read-configuration.ts'
 import { configurationSchema } from '../schema/settings.ts'
 import { listProblems, ZONE_FILE } from '../testing/written-configuration.ts'
@@ -41,9 +41,9 @@ async function errorsOf(text, own = MACHINE, files = {}) {
 
 test('every key of the schema is a fleet setting or a machine setting', () => {
   const paths = Object.entries(configurationSchema.shape).flatMap(([key, schema]) =>
-    ownerOf([key]) === 'both' ? Object.keys(schema.unwrap().shape).map((inner) => [key, inner]) : [[key]],
+    settingOwner([key]) === 'both' ? Object.keys(schema.unwrap().shape).map((inner) => [key, inner]) : [[key]],
   )
-  expect(paths.filter((path) => !['fleet', 'machine'].includes(ownerOf(path)))).toEqual([])
+  expect(paths.filter((path) => !['fleet', 'machine'].includes(settingOwner(path)))).toEqual([])
 })
 
 test('the same content has the same hash as a file and as a revision, and the machine keeps its settings', async () => {

@@ -206,7 +206,10 @@ const checkSchema = z.strictObject({
     .optional()
     .describe('The name of the database that the probe asks to connect to. Default: the value of `user`.'),
   command: z
-    .tuple([z.preprocess((one) => (typeof one === 'string' ? basename(one) : one), localFileSchema)], textSchema)
+    .tuple(
+      [z.preprocess((value) => (typeof value === 'string' ? basename(value) : value), localFileSchema)],
+      textSchema,
+    )
     .optional()
     .describe(
       'A program in `health.local_dir` and its arguments, such as `[check_x, -w, "5"]`. The program runs without a shell. See docs/checks.md#command.',

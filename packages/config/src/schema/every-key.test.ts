@@ -43,11 +43,14 @@ function valuesOf(schema) {
 /** Every key that the schema accepts in the maps of a document, and in new maps below them, with values to try. */
 function keysOf(schema, value, path = []) {
   return formsOf(schema).flatMap((form) => {
-    if (Array.isArray(value)) return form.items ? value.flatMap((one, i) => keysOf(form.items, one, [...path, i])) : []
+    if (Array.isArray(value))
+      return form.items ? value.flatMap((element, i) => keysOf(form.items, element, [...path, i])) : []
     if (typeof (value ?? {}) !== 'object' || form.type !== 'object') return []
     const named = Object.keys(form.properties ?? {}).length === 0 && typeof form.additionalProperties === 'object'
     if (named)
-      return Object.entries(value ?? {}).flatMap(([key, one]) => keysOf(form.additionalProperties, one, [...path, key]))
+      return Object.entries(value ?? {}).flatMap(([key, member]) =>
+        keysOf(form.additionalProperties, member, [...path, key]),
+      )
     if (Object.keys(value ?? {}).some((key) => !(key in (form.properties ?? {})))) return []
     return Object.entries(form.properties ?? {}).flatMap(([key, inner]) => [
       ...(value?.[key] === undefined ? [{ path: [...path, key], values: valuesOf(inner) }] : []),

@@ -49,7 +49,7 @@ export function issueMessage(issue: z.core.$ZodRawIssue): string {
 }
 
 /** Zod keeps one text for an issue, so our schemas write the hint on a second line. */
-export function textsOf(issue: z.core.$ZodIssue): { readonly message: string; readonly hint: string | undefined } {
+export function issueTexts(issue: z.core.$ZodIssue): { readonly message: string; readonly hint: string | undefined } {
   const [message = '', hint] = issue.message.split('\n')
   return { message, hint }
 }
@@ -69,13 +69,13 @@ interface Context {
 
 function issueFindings(issue: z.core.$ZodIssue, above: DocumentPath, context: Context): SchemaFinding[] {
   const path = [...above, ...issue.path.map((segment) => (typeof segment === 'number' ? segment : String(segment)))]
-  const { message, hint } = textsOf(issue)
+  const { message, hint } = issueTexts(issue)
   const finding: SchemaFinding = { severity: 'error', path, message, hint, code: issue.code }
   switch (issue.code) {
     case 'unrecognized_keys':
       return issue.keys.map((key) => unknownKey(key, path, context))
     case 'invalid_key':
-      return issue.issues.slice(0, 1).map((inner) => ({ ...finding, at: { path, part: 'key' }, ...textsOf(inner) }))
+      return issue.issues.slice(0, 1).map((inner) => ({ ...finding, at: { path, part: 'key' }, ...issueTexts(inner) }))
     case 'invalid_union': {
       const near = nearestBranch(issue.errors)
       if (near !== undefined) return near.flatMap((inner) => issueFindings(inner, path, context))

@@ -48,7 +48,7 @@ const endpointOptionsSchema = z
         "Makes probes connect to this address instead of the endpoint's own address. For example, write the private address of an endpoint that is behind NAT. The Host header still contains the endpoint's own address or name, and the certificate is still verified against that address or name. Default: the address or name of the endpoint.",
       ),
   })
-  .refine(({ address, cname, alias }) => [address, cname, alias].filter((one) => one !== undefined).length === 1, {
+  .refine(({ address, cname, alias }) => [address, cname, alias].filter((value) => value !== undefined).length === 1, {
     error: 'an endpoint has one of "address", "cname" and "alias"',
   })
   .meta({ title: 'endpoint' })

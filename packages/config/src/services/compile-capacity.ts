@@ -1,6 +1,6 @@
 import { type Check, type LoadField, leavesOf } from '@windrose/health'
 import type { Service } from '@windrose/steering'
-import { type Compilation, isKnown, isLeftOut, reportAtKey, reportError } from '../compilation.ts'
+import { type Compilation, isKnownEntry, isLeftOut, reportAtKey, reportError } from '../compilation.ts'
 import type { Configuration, LoadReporting, Site, SiteCapacity } from '../configuration.ts'
 import { suggest } from '../problems/hint.ts'
 import type { CapacitySettings, LoadSourceSettings } from '../schema/site.ts'
@@ -55,7 +55,7 @@ function compileField(compilation: Compilation, path: string[], source: LoadSour
 function refuseBadCheck(compilation: Compilation, path: string[], name: string, field: LoadField): void {
   if (isLeftOut(compilation, 'checks', name)) return
   const { checks } = compilation.settings
-  if (!isKnown(compilation, 'checks', name)) {
+  if (!isKnownEntry(compilation, 'checks', name)) {
     const isHttp = (): string[] => Object.keys(checks).filter((each) => HTTP_TYPES.includes(checks[each]!.type))
     const hint = suggest(name, isHttp, 'give it an entry in "checks"')
     reportError(compilation, path, `there is no check "${name}"`, hint)

@@ -10,7 +10,7 @@ import {
 } from '@windrose/geo'
 import type { GeoArea, Step } from '@windrose/steering'
 import { formatFirst } from '@windrose/text'
-import { type Compilation, report, reportAtKey } from '../compilation.ts'
+import { type Compilation, reportAtKey, reportFinding } from '../compilation.ts'
 import { embeddingProblem } from '../geo/embedding-prefix.ts'
 import { listAreaGroups, membersOfArea } from '../geo/named-areas.ts'
 import { suggest } from '../problems/hint.ts'
@@ -66,7 +66,7 @@ export function compileGeoStep(compilation: Compilation, source: GeoStepSource):
       const message =
         'resolvers may keep "nodata" for all their clients (RFC 7871 section 7.4), so others lose the address too'
       const hint = 'send these clients to a pool of their own, such as [blocked], and set "fence: on" beside "areas"'
-      report(compilation, { severity: 'warning', path: position, message, hint })
+      reportFinding(compilation, { severity: 'warning', path: position, message, hint })
     }
     const members = membersOfArea(compilation.settings, key)
     if (members === undefined) {
@@ -88,12 +88,12 @@ export function compileGeoStep(compilation: Compilation, source: GeoStepSource):
 }
 
 /** What the clients of an area get. */
-type Gets = Omit<GeoArea, 'label'>
+type AreaAnswer = Omit<GeoArea, 'label'>
 
 interface WrittenArea {
   /** Undefined if the key is invalid. */
   readonly of: AreaMatcher | 'default' | undefined
-  readonly gets: Gets
+  readonly gets: AreaAnswer
   readonly path: DocumentPath
   /** The name of the area in the step. */
   readonly label: string
@@ -138,16 +138,16 @@ function refuseUnknowable(compilation: Compilation, of: AreaMatcher, { source, p
 
 /** An area that the step lists itself takes precedence over the same area inside a name of `geo.areas`. */
 function withoutOverruled(entries: readonly WrittenArea[]): readonly WrittenArea[] {
-  const keyOf = ({ of }: WrittenArea): string => (of === undefined || of === 'default' ? '' : matcherKey(of))
-  const own = new Set(entries.flatMap((entry) => (entry.isMember ? [] : keyOf(entry))))
-  return entries.filter((entry) => !entry.isMember || !own.has(keyOf(entry)))
+  const areaKey = ({ of }: WrittenArea): string => (of === undefined || of === 'default' ? '' : matcherKey(of))
+  const own = new Set(entries.flatMap((entry) => (entry.isMember ? [] : areaKey(entry))))
+  return entries.filter((entry) => !entry.isMember || !own.has(areaKey(entry)))
 }
 
 function compileArea(
   compilation: Compilation,
   area: GeoAreaSettings<StepSettings>,
   { source, path }: AreaSource,
-): Gets {
+): AreaAnswer {
   const isList = Array.isArray(valueAt(compilation.document, path))
   const fence = area.fence ?? source.settings.fence
   if (area.isRefused) return { tiers: [], fence: true, ...(area.isClosed && { isClosed: true }) }
@@ -178,7 +178,7 @@ function refuseTwice(compilation: Compilation, written: readonly WrittenArea[]):
 }
 
 function mergeAreas(written: readonly WrittenArea[]): CompiledGeoStep {
-  const merged = new Map<string, { gets: Gets; labels: Set<string>; number: number }>()
+  const merged = new Map<string, { gets: AreaAnswer; labels: Set<string>; number: number }>()
   const table: AreaRule[] = []
   const named: NamedArea[] = []
   for (const { of, gets, path, label } of written) {
@@ -198,9 +198,9 @@ function mergeAreas(written: readonly WrittenArea[]): CompiledGeoStep {
     .values()
     .map(({ labels: [first] }) => first)
     .toArray()
-  const withHeads = named.map((one, i) => {
+  const withHeads = named.map((namedArea, i) => {
     const { area } = table[i]!
-    return one.label === firstLabels[area] ? { ...one, heads: areas[area]! } : one
+    return namedArea.label === firstLabels[area] ? { ...namedArea, heads: areas[area]! } : namedArea
   })
   return { areas, table, written: withHeads }
 }

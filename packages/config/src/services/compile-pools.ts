@@ -5,7 +5,7 @@ import type { Endpoint, Pool } from '@windrose/steering'
 import { formatEndpointId, formatFirst } from '@windrose/text'
 import { checkForAddress } from '../checks/inherit-defaults.ts'
 import { compileCheckRules, refuseBadChecks } from '../checks/rules.ts'
-import { type Compilation, isKnown, reportAtKey, reportError } from '../compilation.ts'
+import { type Compilation, isKnownEntry, reportAtKey, reportError } from '../compilation.ts'
 import type { Configuration, ConfiguredEndpoint, Site, SiteCapacity } from '../configuration.ts'
 import { suggest } from '../problems/hint.ts'
 import type { CheckRuleSettings } from '../schema/check-rule.ts'
@@ -57,7 +57,7 @@ export function compilePools(compilation: Compilation, service: PoolSource, inve
     // A service can stand for several sites, so its pool may have a name that is not a site.
     if ('service' in list) return [{ site, siteName, endpoints: [], standsFor: list }]
     const [own, ownPath] = 'length' in list ? [list, poolPath] : [list.endpoints, [...poolPath, 'endpoints']]
-    if (site === -1 && !isKnown(compilation, 'sites', siteName)) {
+    if (site === -1 && !isKnownEntry(compilation, 'sites', siteName)) {
       const sites = inventory.sites.map(({ name }) => name)
       // A team cannot add a site.
       const remedy =

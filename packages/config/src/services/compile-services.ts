@@ -2,7 +2,7 @@ import { type Database, type LearntMap, type MapRule, type MapSpec, mapSpecKey }
 import { allSteps, type Family, type Service } from '@windrose/steering'
 import { isPoolReference } from '@windrose/text'
 import { compileCheckRules } from '../checks/rules.ts'
-import { type Compilation, report, reportAtKey, reportError } from '../compilation.ts'
+import { type Compilation, reportAtKey, reportError, reportFinding } from '../compilation.ts'
 import type { JoinRule } from '../configuration.ts'
 import { compileMapSpec } from '../geo/compile-map-spec.ts'
 import { type CompiledViews, compileViewSpec } from '../geo/compile-views.ts'
@@ -193,7 +193,7 @@ function markManualFailback(
   for (const { siteName } of pools.filter((pool) => pool.standsFor !== undefined && !pool.isLastResort)) {
     const message = `"failback: manual" cannot hold the pool ${siteName}, because it is another service`
     const hint = 'write its endpoints here, or give that service "failback: manual" too'
-    report(compilation, { severity: 'warning', path: [...path, 'pools', siteName], message, hint })
+    reportFinding(compilation, { severity: 'warning', path: [...path, 'pools', siteName], message, hint })
   }
   for (const { index } of pools.flatMap((pool) => pool.endpoints)) {
     endpoints[index] = { ...endpoints[index]!, manualFailback: true }

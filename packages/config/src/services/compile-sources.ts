@@ -6,7 +6,7 @@ import type { SourceSettings } from '../schema/source.ts'
 import { asciiName } from '../values/ascii-host.ts'
 import { relativeFile } from '../values/relative-file.ts'
 import type { DocumentPath } from '../yaml/document-path.ts'
-import { sourceOf } from '../yaml/source-document.ts'
+import { sourceTextAt } from '../yaml/source-document.ts'
 
 /** A source of endpoints that servers read themselves. */
 export type DeclaredSource = {
@@ -77,7 +77,12 @@ function compileFile(
 ): FileOrigin & { readonly origin: string } {
   if (resolver !== undefined) refuseKey(compilation, [...path, 'resolver'], 'srv')
   const origin = [file, ...Object.entries(labels).map(([name, value]) => `${name}=${value}`)].join(' ')
-  return { kind: 'file', origin, file: resolve(relativeFile(sourceOf(compilation.document, path).file, file)), labels }
+  return {
+    kind: 'file',
+    origin,
+    file: resolve(relativeFile(sourceTextAt(compilation.document, path).file, file)),
+    labels,
+  }
 }
 
 function compileSrv(

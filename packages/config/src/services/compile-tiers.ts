@@ -1,5 +1,5 @@
 import type { Pool } from '@windrose/steering'
-import { type Compilation, isKnown, reportAtKey, reportError } from '../compilation.ts'
+import { type Compilation, isKnownEntry, reportAtKey, reportError } from '../compilation.ts'
 import { suggest } from '../problems/hint.ts'
 import type { TierSettings } from '../schema/policy.ts'
 import type { DocumentPath } from '../yaml/document-path.ts'
@@ -39,7 +39,7 @@ export function poolAt(
   const index = pools.findIndex((pool) => pool.siteName === site)
   if (index !== -1) return index
   const names = pools.map((pool) => pool.siteName)
-  const message = isKnown(compilation, 'sites', site)
+  const message = isKnownEntry(compilation, 'sites', site)
     ? `the service has no pool at "${site}"`
     : `there is no site "${site}"`
   const hint = suggest(site, () => names, names.length === 0 ? undefined : `its pools are at ${names.join(', ')}`)

@@ -33,7 +33,7 @@ interface NamedService {
 }
 
 /** Says why a reference names no service, with a hint. */
-export function noService(
+export function explainNoService(
   services: readonly NamedService[] | ReadonlyMap<string, NamedService>,
   reference: string,
 ): NoService {

@@ -11,7 +11,7 @@ export function findNeighbours(
   toleranceKm: number,
 ): readonly (readonly number[])[] {
   let groups: number[][] = []
-  for (const index of indexes.filter((one) => sites[one]?.latitude !== undefined)) {
+  for (const index of indexes.filter((candidate) => sites[candidate]?.latitude !== undefined)) {
     const near = groups.filter((group) => group.some((other) => kmBetween(sites[index]!, sites[other]!) <= toleranceKm))
     groups = [...groups.filter((group) => !near.includes(group)), [...near.flat(), index]]
   }

@@ -10,9 +10,9 @@ export function withImpliedSettings(service: Service): Service {
   if (implied === undefined) return service
   const whole = { ...service, answers: Number.POSITIVE_INFINITY }
   const isSplit =
-    pools.some((pool) => hasFamily(pool, 'ipv4')) &&
-    pools.some((pool) => hasFamily(pool, 'ipv6')) &&
-    !pools.some((pool) => hasFamily(pool, 'ipv4') && hasFamily(pool, 'ipv6'))
+    pools.some((pool) => poolHasFamily(pool, 'ipv4')) &&
+    pools.some((pool) => poolHasFamily(pool, 'ipv6')) &&
+    !pools.some((pool) => poolHasFamily(pool, 'ipv4') && poolHasFamily(pool, 'ipv6'))
   return {
     ...service,
     ...(implied.answers && { answers: findOrderedTier(whole) === undefined ? whole.answers : 1 }),
@@ -21,8 +21,8 @@ export function withImpliedSettings(service: Service): Service {
 }
 
 /** Whether a pool, or the service nested in it, can ever answer a family. */
-export function hasFamily({ endpoints, nested }: Pool, family: Family): boolean {
-  if (nested !== undefined) return nested.weight > 0 && nested.service.pools.some((pool) => hasFamily(pool, family))
+export function poolHasFamily({ endpoints, nested }: Pool, family: Family): boolean {
+  if (nested !== undefined) return nested.weight > 0 && nested.service.pools.some((pool) => poolHasFamily(pool, family))
   return endpoints.some(({ kind, weight }) => weight > 0 && (kind === family || kind === 'name'))
 }
 
@@ -45,7 +45,9 @@ export function findOrderedTier(service: Service): OrderedTier | undefined {
 
 function findOrdered({ answers }: Service, tier: PossibleTier, family: Family): OrderedTier | undefined {
   if (tier.draw === 'round_robin') return undefined
-  const serving = tier.pools.flatMap(({ endpoints }) => endpoints).filter((one) => one.weight > 0 && !one.standby)
+  const serving = tier.pools
+    .flatMap(({ endpoints }) => endpoints)
+    .filter((endpoint) => endpoint.weight > 0 && !endpoint.standby)
   // If a name is among them, every answer has one endpoint.
   if (serving.some(({ kind }) => kind === 'name')) return undefined
   const own = serving.filter(({ kind }) => kind === family)
@@ -61,6 +63,6 @@ function findOrdered({ answers }: Service, tier: PossibleTier, family: Family): 
     .toArray()
   const size = Math.min(tier.draw === 'all' ? Number.POSITIVE_INFINITY : answers, groups.size)
   if (own.every(({ weight }) => weight === own[0]!.weight) || !losesWeights(weights, size)) return undefined
-  const { first: heaviest } = groups.values().reduce((most, one) => (one.weight > most.weight ? one : most))
+  const { first: heaviest } = groups.values().reduce((most, group) => (group.weight > most.weight ? group : most))
   return { tier, size, heaviest }
 }

@@ -6,7 +6,7 @@ import { withTablesFrom } from '../geo/compile-map-spec.ts'
 import { didYouMean } from '../problems/did-you-mean.ts'
 import type { DocumentPath } from '../yaml/document-path.ts'
 import type { DraftPool } from './compile-pools.ts'
-import { type DraftService, findService, noService } from './draft-service.ts'
+import { type DraftService, explainNoService, findService } from './draft-service.ts'
 import { withImpliedSettings } from './implied-settings.ts'
 
 /**
@@ -31,7 +31,7 @@ export function nestServices(compilation: Compilation, drafts: readonly DraftSer
       if (child === undefined) {
         if (chain.length === 1 && !isLeftOut(compilation, 'services', serviceOfId(service))) {
           const words = pool.isLastResort ? didYouMean(service, ['serve_all', 'nodata', 'servfail']) : undefined
-          const { message, hint } = noService(drafts, service)
+          const { message, hint } = explainNoService(drafts, service)
           reportError(compilation, path, message, words ?? hint)
         }
         return []
@@ -106,9 +106,9 @@ export function withClientMap(service: Service, clientMap: number): Service {
  */
 export function servicesWithin(service: Service, isWell = false): readonly Service[] {
   const found: Service[] = []
-  const add = (one: Service): void => {
-    found.push(one)
-    for (const { nested, isLastResort } of one.pools) {
+  const add = (current: Service): void => {
+    found.push(current)
+    for (const { nested, isLastResort } of current.pools) {
       if (nested !== undefined && !(isWell && isLastResort)) add(nested.service)
     }
   }

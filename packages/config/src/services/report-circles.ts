@@ -1,7 +1,7 @@
 import { formatName, type Name, Rtype } from '@windrose/dns'
 import type { Endpoint, Service } from '@windrose/steering'
 import { isPoolReference } from '@windrose/text'
-import { Found, linkZones, lookupName, rdataOf, type Zone, type ZoneSet } from '@windrose/zone'
+import { copyRdataOf, Found, linkZones, lookupName, type Zone, type ZoneSet } from '@windrose/zone'
 import { type Compilation, reportAtKey } from '../compilation.ts'
 import { servicesWithin } from './nest-services.ts'
 
@@ -43,7 +43,7 @@ function chainMeter(
     const next = serviceAt(target)
     if (next === undefined || left === 0) return next !== undefined
     const key = `${next} ${left}`
-    const answer = known.get(key) ?? endpoints[next]?.some((one) => isLong(one.target, left - 1)) ?? false
+    const answer = known.get(key) ?? endpoints[next]?.some((endpoint) => isLong(endpoint.target, left - 1)) ?? false
     known.set(key, answer)
     return answer
   }
@@ -80,7 +80,7 @@ function nameFollower(zones: readonly Zone[]): (name: Name) => number | undefine
 export function followName(set: ZoneSet, name: Name): ReturnType<typeof lookupName> {
   let found = lookupName(set, name, Rtype.A)
   for (let i = 0; i < CNAMES_MAX && found.kind === Found.cname; i++) {
-    found = lookupName(set, rdataOf(found.image, found.rrset, 0), Rtype.A)
+    found = lookupName(set, copyRdataOf(found.image, found.rrset, 0), Rtype.A)
   }
   return found
 }

@@ -4,7 +4,7 @@ import { findName, linkZones, nodeCount, nodeName, nodeRrsetCount, nodeService, 
 import { type Compilation, reportAtKey } from '../compilation.ts'
 import type { Configuration } from '../configuration.ts'
 import { type Team, teamOfName } from '../ownership/team.ts'
-import { readPattern, templateOf } from '../values/template.ts'
+import { readHostPattern, templateOf } from '../values/template.ts'
 import { positionOf } from '../yaml/source-document.ts'
 import type { ConfiguredZone } from '../zones/sign-zone.ts'
 import { readApex } from './read-team.ts'
@@ -63,7 +63,7 @@ export function refuseHidingWildcards(
 function listPatterns({ settings, document }: Compilation): readonly { owner: Name; position: Position }[] {
   return Object.entries(settings.zones).flatMap(([zone, { templates = {} }]) =>
     Object.keys(templates).map((pattern) => ({
-      owner: readPattern(pattern, readApex(zone)!)!.owner,
+      owner: readHostPattern(pattern, readApex(zone)!)!.owner,
       position: positionOf(document, ['zones', zone, 'templates', pattern], 'key'),
     })),
   )

@@ -1,5 +1,5 @@
 import { formatName, type Name, parentName, readName } from '@windrose/dns'
-import { type Compilation, isKnown, reportError } from '../compilation.ts'
+import { type Compilation, isKnownEntry, reportError } from '../compilation.ts'
 import { readPrefixes } from '../geo/read-prefixes.ts'
 import type { TeamGrant } from '../ownership/team.ts'
 import { suggest } from '../problems/hint.ts'
@@ -13,12 +13,12 @@ export function compileGrants(compilation: Compilation): readonly TeamGrant[] {
   const grants = Object.entries(teams).map(([team, { names, networks, checks }]): TeamGrant => {
     const path = ['teams', team]
     for (const [i, check] of checks.entries()) {
-      if (isKnown(compilation, 'checks', check)) continue
+      if (isKnownEntry(compilation, 'checks', check)) continue
       const hint = suggest(check, () => Object.keys(known), 'give it an entry in "checks"')
       reportError(compilation, [...path, 'checks', i], `there is no check "${check}"`, hint)
     }
     const own = names.flatMap((text, i) => readGranted(compilation, team, [...path, 'names', i], text) ?? [])
-    for (const one of own) granted.push(one)
+    for (const ownName of own) granted.push(ownName)
     return {
       name: team,
       names: own.map(({ text }) => text),
@@ -56,13 +56,15 @@ function readGranted(
 }
 
 function refuseOverlaps(compilation: Compilation, granted: readonly GrantedName[]): void {
-  const first = new Map(granted.toReversed().map((one) => [one.text, one]))
+  const first = new Map(granted.toReversed().map((grantedName) => [grantedName.text, grantedName]))
   for (const { team, path, name, text } of granted) {
     const covering = [text]
     for (let above = parentName(name); above.length > 1; above = parentName(above)) {
       covering.push(`*.${formatName(above).toLowerCase()}`)
     }
-    const other = covering.map((one) => first.get(one)).find((one) => one !== undefined && one.team !== team)
+    const other = covering
+      .map((text) => first.get(text))
+      .find((candidate) => candidate !== undefined && candidate.team !== team)
     if (other === undefined) continue
     reportError(compilation, path, `team ${other.team} has ${other.text} already`, 'a name belongs to one team')
   }

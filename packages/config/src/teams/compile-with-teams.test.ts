@@ -7,8 +7,8 @@ import { heldGuarantees } from './held-guarantees.ts'
 const shop = (text = SHOP, more = {}) => ({ shop: { files: { 'team.yaml': text, ...more } } })
 const withRecords = (records) => shop(`${SHOP}    records: shop.zone\n`, { 'shop.zone': `$TTL 60\n${records}\n` })
 const list = ({ problems }, severity) =>
-  problems.flatMap(({ position: { file, line }, message, ...one }) =>
-    one.severity === severity ? `${file}:${line}: ${message}` : [],
+  problems.flatMap(({ position: { file, line }, message, ...rest }) =>
+    rest.severity === severity ? `${file}:${line}: ${message}` : [],
   )
 const errorsOf = async (written) => list(await readWithTeams(written), 'error')
 const edit = (from, to) => shop(SHOP.replace(from, to))
@@ -32,7 +32,7 @@ test("a team's services, names and records join the platform's", async () => {
     'shop',
   ])
   expect([...zoneRecords(zones[0])].map(formatRr).join()).toMatch(/a\.shop\.example\.org\.\s+60\s+IN\s+TXT/)
-  expect([...contents.values()].map((one) => Buffer.from(one).toString()).join()).not.toContain('; secret')
+  expect([...contents.values()].map((bytes) => Buffer.from(bytes).toString()).join()).not.toContain('; secret')
 })
 
 test.each([
@@ -49,18 +49,18 @@ test.each([
 })
 
 test("the hash of a revision follows a team's files, and the platform's own hash does not", async () => {
-  const [none, one, other] = await Promise.all(
+  const [none, first, other] = await Promise.all(
     [{}, shop(), edit('.10', '.12')].map((teams) => readWithTeams({ teams })),
   )
-  expect(new Set([none, one, other].map(({ configuration }) => configuration.revision)).size).toBe(3)
-  expect(one.configuration.platformHashes.revision).toBe(none.configuration.revision)
+  expect(new Set([none, first, other].map(({ configuration }) => configuration.revision)).size).toBe(3)
+  expect(first.configuration.platformHashes.revision).toBe(none.configuration.revision)
 })
 
 test("the hash of a revision does not depend on the order of a team's files", async () => {
   const { files } = withRecords('shop TXT x').shop
   const orders = [files, Object.fromEntries(Object.entries(files).reverse())]
-  const [one, other] = await Promise.all(orders.map((one) => readWithTeams({ teams: { shop: { files: one } } })))
-  expect(one.configuration.revision).toBe(other.configuration.revision)
+  const [first, other] = await Promise.all(orders.map((order) => readWithTeams({ teams: { shop: { files: order } } })))
+  expect(first.configuration.revision).toBe(other.configuration.revision)
 })
 
 test.each([

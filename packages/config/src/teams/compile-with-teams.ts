@@ -1,8 +1,8 @@
 import type { Problem } from '@windrose/text'
-import { type Compilation, isKnown } from '../compilation.ts'
+import { type Compilation, isKnownEntry } from '../compilation.ts'
 import type { compileConfiguration } from '../compile-configuration.ts'
 import type { LeftOutEntry, Team, TeamGrant } from '../ownership/team.ts'
-import { isError } from '../problems/is-error.ts'
+import { isErrorProblem } from '../problems/is-error.ts'
 import type { FileSettings } from '../read-file-settings.ts'
 import { type DocumentPath, formatPath } from '../yaml/document-path.ts'
 import { problemAt } from '../yaml/source-document.ts'
@@ -11,8 +11,8 @@ import { checkCompiledTeam, refuseHidingWildcards } from './check-compiled.ts'
 import { compileGrants } from './compile-grants.ts'
 import { dropSites, NO_SITE } from './drop-sites.ts'
 import { JoinedSettings } from './join-team.ts'
-import { LeftOut } from './left-out.ts'
-import { Platform } from './platform.ts'
+import { LeftOutEntries } from './left-out.ts'
+import { PlatformSettings } from './platform.ts'
 import { type ReadTeam, readTeam } from './read-team.ts'
 import { refuseBeyondGrant } from './refuse-beyond-grant.ts'
 import { filesOfTeam, readTeamFileName, type TeamsFiles, upgradedTeamTexts } from './team-files.ts'
@@ -40,7 +40,7 @@ export function compileWithTeams(
   const grants = compileGrants(compilation)
   const members = grants.map((grant) => readMember(compilation, grant, files, sentBy))
   // Without the platform's entries that have errors, the teams' uses of them would be errors too.
-  if (compilation.problems.some(isError) && files !== undefined) return undefined
+  if (compilation.problems.some(isErrorProblem) && files !== undefined) return undefined
   for (let pass = 1; ; pass++) {
     const problems: Problem[] = []
     const result = compileOnce({ ...compilation, problems }, members, compile)
@@ -57,7 +57,7 @@ interface Member {
   readonly read: ReadTeam | undefined
   readonly isSender: boolean
   /** Only if it is overruled. */
-  readonly leftOut: LeftOut | undefined
+  readonly leftOut: LeftOutEntries | undefined
   readonly closedFences: readonly LeftOutEntry[]
   readonly droppedPools?: Team['droppedPools']
 }
@@ -75,7 +75,7 @@ function readMember(
   if (written === undefined || isSender) return { grant, read: written, isSender, leftOut: undefined, closedFences: [] }
   const { settings, dropped, closed } = dropSites(
     written.settings,
-    (site) => isKnown(compilation, 'sites', site),
+    (site) => isKnownEntry(compilation, 'sites', site),
     isOverruled,
   )
   const warn = (path: DocumentPath, message: string, hint: string): void =>
@@ -96,7 +96,7 @@ function readMember(
     grant,
     read,
     isSender,
-    leftOut: isOverruled ? new LeftOut(read) : undefined,
+    leftOut: isOverruled ? new LeftOutEntries(read) : undefined,
     closedFences,
     droppedPools: dropped,
   }
@@ -108,21 +108,21 @@ function compileOnce(
   compile: (compilation: Compilation) => Compiled,
 ): (Compiled & { readonly joined: FileSettings }) | undefined {
   const { problems } = compilation
-  const platform = new Platform(
+  const platform = new PlatformSettings(
     compilation,
     members.map(({ grant }) => grant),
   )
   const settings = new JoinedSettings(compilation, platform)
   const teams = members.map((member) => admit(member, platform, settings, problems))
   platform.refuseUseOfTeams((section, name) => settings.ownerOf(section, name))
-  if (problems.some(isError)) return undefined
+  if (problems.some(isErrorProblem)) return undefined
   const { joined, records, guarantees } = settings
   const whole = { ...compilation, ...joined, teams: { all: teams, records, guarantees } }
   const { configuration, zones } = compile(whole)
   for (const problem of blameTeams(problems.splice(0), members.flatMap(servedOf))) problems.push(problem)
   for (const team of teams) checkCompiledTeam(whole, configuration, team)
   const sender = teams[members.findIndex(({ isSender }) => isSender)]
-  if (sender !== undefined && !problems.some(isError)) refuseHidingWildcards(whole, zones, teams, sender)
+  if (sender !== undefined && !problems.some(isErrorProblem)) refuseHidingWildcards(whole, zones, teams, sender)
   return { configuration: { ...configuration, teams }, zones, joined }
 }
 
@@ -134,7 +134,7 @@ function servedOf({ read, leftOut }: Member): readonly ServedTeam[] {
 }
 
 /** Adds a team's entries to the settings, unless they exceed its grant. */
-function admit(member: Member, platform: Platform, settings: JoinedSettings, problems: Problem[]): Team {
+function admit(member: Member, platform: PlatformSettings, settings: JoinedSettings, problems: Problem[]): Team {
   const { grant, leftOut, closedFences } = member
   const read = member.read && (leftOut?.filter(member.read) ?? member.read)
   const out = [...(leftOut?.entries ?? [])]
@@ -160,7 +160,7 @@ function admit(member: Member, platform: Platform, settings: JoinedSettings, pro
   const errors = found.filter((problem) => !leftOut?.explains(problem))
   for (const problem of errors) problems.push(problem)
   if (errors.length > 0) return team
-  for (const path of settings.add(grant.name, read, (one) => leftOut?.keeps(one) ?? true)) {
+  for (const path of settings.add(grant.name, read, (entryPath) => leftOut?.keeps(entryPath) ?? true)) {
     const message = "the platform's file still has this; the team's copy counts when the platform removes its own"
     problems.push(problemAt(read.document, { severity: 'warning', path, message, at: { path, part: 'key' } }))
   }
@@ -172,7 +172,9 @@ function leaveOutMore(members: readonly Member[], problems: readonly Problem[], 
   let hasMore = false
   for (const { grant, leftOut } of members) {
     if (leftOut === undefined || !leftOut.keeps([])) continue
-    const errors = problems.filter((one) => isError(one) && readTeamFileName(one.position.file)?.team === grant.name)
+    const errors = problems.filter(
+      (problem) => isErrorProblem(problem) && readTeamFileName(problem.position.file)?.team === grant.name,
+    )
     if (errors.length === 0) continue
     const hasNew = errors.map((error) => leftOut.add(error)).includes(true)
     if (!hasNew || pass >= PASSES_MAX) leftOut.addAll(errors[0]!)

@@ -38,9 +38,9 @@ export function dropSites(
     const close = closesFences ? (area: string): void => void closed.push({ service, area }) : undefined
     return [service, { ...own, pools: without(own.pools, gone), policy: stepsWithout(own.policy, gone, close) }]
   })
-  const guarantees = settings.guarantees?.map((one) => {
-    const left = one.served_by?.filter(isSite) ?? []
-    return left.length === 0 ? one : { ...one, served_by: left }
+  const guarantees = settings.guarantees?.map((guarantee) => {
+    const left = guarantee.served_by?.filter(isSite) ?? []
+    return left.length === 0 ? guarantee : { ...guarantee, served_by: left }
   })
   return { settings: { ...settings, services: Object.fromEntries(services), guarantees }, dropped, closed }
 }

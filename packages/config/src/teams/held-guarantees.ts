@@ -3,14 +3,14 @@ import type { Guarantee } from '../guarantees/guarantee.ts'
 import { teamOfService } from '../ownership/team-of-service.ts'
 
 /** Who makes a change: a team, the platform by `apply`, or somebody who reloads a server or follows a rollout. */
-export type Changer = { readonly team: string; readonly isRollback?: boolean } | 'platform' | 'server'
+export type ChangeAuthor = { readonly team: string; readonly isRollback?: boolean } | 'platform' | 'server'
 
 /**
  * The guarantees that can refuse a change. A team answers for its own services alone, so one team's broken guarantee never stops
  * another team. The platform answers for all services, except for those of teams that it has overruled. A team's rollback may
  * break the team's own guarantees, but not those of the platform.
  */
-export function heldGuarantees(configuration: Configuration, changer: Changer): readonly Guarantee[] {
+export function heldGuarantees(configuration: Configuration, changer: ChangeAuthor): readonly Guarantee[] {
   const { guarantees = [], teams, services } = configuration
   if (teams === undefined) return guarantees
   const isHeld = (index: number): boolean => {

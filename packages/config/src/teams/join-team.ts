@@ -4,7 +4,7 @@ import type { FileSettings } from '../read-file-settings.ts'
 import type { Settings } from '../schema/settings.ts'
 import type { DocumentPath } from '../yaml/document-path.ts'
 import { entriesInOrder, problemAt, type SourceDocument, valueAt } from '../yaml/source-document.ts'
-import type { Platform } from './platform.ts'
+import type { PlatformSettings } from './platform.ts'
 import { type ReadTeam, readApex } from './read-team.ts'
 
 /** The platform's settings while the entries of teams are added. Every value keeps its position in its own file. */
@@ -14,7 +14,7 @@ export class JoinedSettings {
   /** By position in `guarantees`: whose it is, and its position in that team's file. */
   readonly guarantees: Map<number, { readonly team: string; readonly index: number }> = new Map()
   readonly #file: FileSettings
-  readonly #platform: Platform
+  readonly #platform: PlatformSettings
   readonly #settings: Sections
   readonly #written: Sections
   /** By the path of an entry: a document that has it. */
@@ -22,7 +22,7 @@ export class JoinedSettings {
   /** By section and name. Copies of the platform's entries count too. */
   readonly #owners = new Map<string, { readonly team: string; readonly document: SourceDocument }>()
 
-  constructor({ file, document, settings, leftOut }: FileSettings, platform: Platform) {
+  constructor({ file, document, settings, leftOut }: FileSettings, platform: PlatformSettings) {
     this.#file = { file, document, settings, leftOut }
     this.#platform = platform
     this.#settings = copySections(settings)

@@ -1,12 +1,12 @@
 import type { Position, Problem } from '@windrose/text'
-import { factsOf } from '../problems/problem-facts.ts'
+import { problemFacts } from '../problems/problem-facts.ts'
 import { type DocumentPath, formatPath } from '../yaml/document-path.ts'
 import { positionOf } from '../yaml/source-document.ts'
 import type { ReadTeam } from './read-team.ts'
 import { readTeamFileName, TEAM_FILE } from './team-files.ts'
 
 /** The entries of an overruled team's files that are not served, each with the error that it had. */
-export class LeftOut {
+export class LeftOutEntries {
   readonly entries: Map<string, Problem> = new Map()
   readonly #read: ReadTeam
 
@@ -59,7 +59,7 @@ export class LeftOut {
     const { position } = problem
     if (readTeamFileName(position.file)?.path !== TEAM_FILE) return formatLine(position)
     // The position of a merged value is that of its anchor, which may be in another entry.
-    const [section, name] = factsOf(problem).entry?.path ?? []
+    const [section, name] = problemFacts(problem).entry?.path ?? []
     if ((section === 'services' || section === 'checks') && name !== undefined) return formatPath([section, name])
     const isBefore = ({ line, column }: Position): boolean => (line - position.line || column - position.column) <= 0
     const [last] = listEntries(this.#read)

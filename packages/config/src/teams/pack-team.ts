@@ -50,8 +50,8 @@ export function packTeam(file: string): { readonly files: TeamTexts } | { readon
     const master = reader.readMaster(path)
     if ('problem' in master) return refuse(master.problem)
     // A link must not bring in any file of the machine that packs.
-    const isOutside = [name, relative(realpathSync(dirname(file)), realpathSync(path))].some((one) =>
-      /^(\.\.)?\//.test(one),
+    const isOutside = [name, relative(realpathSync(dirname(file)), realpathSync(path))].some((relativePath) =>
+      /^(\.\.)?\//.test(relativePath),
     )
     if (isOutside)
       return refuse(`${records} is outside ${dirname(file)}: move it there, and name it by a relative path`)

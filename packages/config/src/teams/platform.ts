@@ -2,15 +2,15 @@ import { type Name, nameKey, readName } from '@windrose/dns'
 import { serviceOfId } from '@windrose/text'
 import { type Compilation, reportError } from '../compilation.ts'
 import type { TeamGrant } from '../ownership/team.ts'
-import { findLocalThings } from '../revision/local-things.ts'
+import { findMachineResources } from '../revision/machine-resources.ts'
 import type { Settings } from '../schema/settings.ts'
 import { asciiName } from '../values/ascii-host.ts'
 import { listSteerFileEntries } from '../zones/compile-steer-file.ts'
 import { readApex } from './read-team.ts'
-import { listUsedChecks, listUsedServices, type Reference } from './references.ts'
+import { listUsedChecks, listUsedServices, type NameReference } from './references.ts'
 
 /** The platform's own settings, as the files of teams are held against them. */
-export class Platform {
+export class PlatformSettings {
   readonly settings: Settings
   readonly grants: readonly TeamGrant[]
   /** The checks that a team may use only if its grant lists them. */
@@ -19,14 +19,14 @@ export class Platform {
   readonly #zones = new Map<string, string>()
   /** Services by list and name. */
   readonly #steered = new Map<string, string>()
-  readonly #usedServices: Reference[]
+  readonly #usedServices: NameReference[]
 
   constructor(compilation: Compilation, grants: readonly TeamGrant[]) {
     const { settings } = compilation
     this.#compilation = compilation
     this.settings = settings
     this.grants = grants
-    const local = findLocalThings(compilation).flatMap(({ path }) => (path[0] === 'checks' ? String(path[1]) : []))
+    const local = findMachineResources(compilation).flatMap(({ path }) => (path[0] === 'checks' ? String(path[1]) : []))
     // The load that a team's endpoints report would move the clients of other teams.
     const load = listLoadChecks(settings).map(({ name }) => name)
     // All endpoints with the same push check and address share one result.
@@ -39,9 +39,9 @@ export class Platform {
       this.#zones.set(nameKey(apex), key)
       const listed = listSteerFileEntries(compilation, key, zone)
       for (const [text, service] of [...Object.entries(zone.steer), ...listed])
-        this.#steered.set(keyOf('steer', text, apex), service)
+        this.#steered.set(steeredKey('steer', text, apex), service)
       for (const [text, service] of Object.entries(zone.templates ?? {}))
-        this.#steered.set(keyOf('templates', text, apex), service)
+        this.#steered.set(steeredKey('templates', text, apex), service)
       for (const name of new Set(listed.map(([, service]) => serviceOfId(service)))) {
         this.#usedServices.push({ path: ['zones', key, 'steer_file'], name })
       }
@@ -55,7 +55,7 @@ export class Platform {
 
   /** The service that the platform itself has for a name or a pattern of hosts. */
   serviceOf(list: NameList, text: string, apex: Name): string | undefined {
-    return this.#steered.get(keyOf(list, text, apex))
+    return this.#steered.get(steeredKey(list, text, apex))
   }
 
   /**
@@ -82,12 +82,12 @@ export class Platform {
 /** The keys of a zone that give names to services. */
 export type NameList = 'steer' | 'templates'
 
-function keyOf(list: NameList, text: string, apex: Name): string {
+function steeredKey(list: NameList, text: string, apex: Name): string {
   const name = readName(asciiName(text), apex)
   return `${list} ${'problem' in name ? text : nameKey(name)}`
 }
 
-function listLoadChecks({ sites }: Settings): readonly Reference[] {
+function listLoadChecks({ sites }: Settings): readonly NameReference[] {
   return Object.entries(sites).flatMap(([site, { capacity }]) => {
     const source = typeof capacity === 'object' ? capacity.source : undefined
     return typeof source === 'object'

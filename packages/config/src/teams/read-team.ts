@@ -1,7 +1,7 @@
 import { type FileRr, type Name, readMasterFile, readName } from '@windrose/dns'
 import type { Problem } from '@windrose/text'
 import { masterTextOf } from '../files/file-content.ts'
-import { isError } from '../problems/is-error.ts'
+import { isErrorProblem } from '../problems/is-error.ts'
 import { readShape } from '../read-settings.ts'
 import { octetsOfText } from '../revision/revision-files.ts'
 import { type TeamSettings, teamFileSchema } from '../schema/team.ts'
@@ -50,7 +50,7 @@ export function readTeam(team: string, texts: TeamTexts, problems: Problem[]): R
     }
   }
   for (const problem of found) problems.push(problem)
-  return found.some(isError) ? undefined : { document, settings, records }
+  return found.some(isErrorProblem) ? undefined : { document, settings, records }
 }
 
 /** The main file alone. An empty one is valid: that is how a team removes all that it has. */
@@ -61,7 +61,9 @@ export function readTeamMain(file: string, text: string, problems: Problem[]): O
   const { settings, findings = [] } = document === undefined ? {} : readShape(document, teamFileSchema)
   for (const finding of findings) found.push(problemAt(document!, finding))
   for (const problem of found) problems.push(problem)
-  return document === undefined || settings === undefined || found.some(isError) ? undefined : { document, settings }
+  return document === undefined || settings === undefined || found.some(isErrorProblem)
+    ? undefined
+    : { document, settings }
 }
 
 /** The apex that a key of `zones` stands for; undefined if it is not a name. */

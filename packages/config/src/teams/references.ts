@@ -5,7 +5,7 @@ import type { TeamSettings } from '../schema/team.ts'
 import type { DocumentPath } from '../yaml/document-path.ts'
 
 /** A name of a service or a check, and where a file uses it. */
-export interface Reference {
+export interface NameReference {
   readonly path: DocumentPath
   readonly name: string
 }
@@ -16,7 +16,7 @@ type Shared = Pick<TeamSettings, 'services' | 'guarantees'> & {
 }
 
 /** Every use of a service, without the site of `web/fra`. Those of a `steer_file` are not among them. */
-export function listUsedServices({ services, zones, guarantees = [] }: Shared): readonly Reference[] {
+export function listUsedServices({ services, zones, guarantees = [] }: Shared): readonly NameReference[] {
   const all = [
     ...Object.entries(services).flatMap(([name, service]) => listNested(name, service)),
     ...Object.entries(zones).flatMap(([zone, { steer, templates = {} }]) => [
@@ -31,7 +31,10 @@ export function listUsedServices({ services, zones, guarantees = [] }: Shared): 
 }
 
 /** The services within one. */
-export function listNested(name: string, { pools, on_all_down: lastResort }: ServiceSettings): readonly Reference[] {
+export function listNested(
+  name: string,
+  { pools, on_all_down: lastResort }: ServiceSettings,
+): readonly NameReference[] {
   const path = ['services', name]
   const nested = Object.entries(pools).flatMap(([site, pool]) =>
     'service' in pool ? { path: [...path, 'pools', site, 'service'], name: pool.service } : [],
@@ -41,12 +44,12 @@ export function listNested(name: string, { pools, on_all_down: lastResort }: Ser
 }
 
 /** Every use of a check by a service or an endpoint. */
-export function listUsedChecks(services: Shared['services']): readonly Reference[] {
-  const used = (path: DocumentPath, rules: readonly CheckRuleSettings[] = []): Reference[] =>
+export function listUsedChecks(services: Shared['services']): readonly NameReference[] {
+  const used = (path: DocumentPath, rules: readonly CheckRuleSettings[] = []): NameReference[] =>
     rules.flatMap(checkNamesIn).map((name) => ({ path: [...path, 'checks'], name }))
   return Object.entries(services).flatMap(([name, service]) => [
     ...used(['services', name], service.checks),
-    ...listEndpoints(name, service).flatMap(({ path, endpoint }) => used(path, endpoint.checks)),
+    ...listWrittenEndpoints(name, service).flatMap(({ path, endpoint }) => used(path, endpoint.checks)),
   ])
 }
 
@@ -57,7 +60,7 @@ export interface WrittenEndpoint {
 }
 
 /** The endpoints that a service has in its file. */
-export function listEndpoints(name: string, { pools }: ServiceSettings): readonly WrittenEndpoint[] {
+export function listWrittenEndpoints(name: string, { pools }: ServiceSettings): readonly WrittenEndpoint[] {
   return Object.entries(pools).flatMap(([site, pool]) => {
     if ('service' in pool) return []
     const path = ['services', name, 'pools', site, ...('length' in pool ? [] : ['endpoints'])]

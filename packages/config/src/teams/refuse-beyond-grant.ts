@@ -4,24 +4,24 @@ import type { Problem } from '@windrose/text'
 import { formatFirst } from '@windrose/text'
 import { isInNetworks, type TeamGrant, teamOfName } from '../ownership/team.ts'
 import { type Hint, suggest } from '../problems/hint.ts'
-import { findLocalThings } from '../revision/local-things.ts'
+import { findMachineResources } from '../revision/machine-resources.ts'
 import { asciiName } from '../values/ascii-host.ts'
 import { readChallengeName } from '../values/challenge-name.ts'
 import type { DocumentPath } from '../yaml/document-path.ts'
 import { problemAt } from '../yaml/source-document.ts'
-import type { Platform } from './platform.ts'
+import type { PlatformSettings } from './platform.ts'
 import { type ReadTeam, readApex } from './read-team.ts'
-import { listEndpoints, listUsedChecks, listUsedServices } from './references.ts'
+import { listUsedChecks, listUsedServices, listWrittenEndpoints } from './references.ts'
 
 interface Judged {
   readonly read: ReadTeam
   readonly grant: TeamGrant
-  readonly platform: Platform
+  readonly platform: PlatformSettings
   readonly refuse: (path: DocumentPath, message: string, hint: Hint, part?: 'key' | 'value') => void
 }
 
 /** An error for all that a team's files have beyond its grant. Files with such an error are never compiled. */
-export function refuseBeyondGrant(read: ReadTeam, grant: TeamGrant, platform: Platform): readonly Problem[] {
+export function refuseBeyondGrant(read: ReadTeam, grant: TeamGrant, platform: PlatformSettings): readonly Problem[] {
   const problems: Problem[] = []
   const refuse: Judged['refuse'] = (path, message, hint, part = 'value') =>
     void problems.push(problemAt(read.document, { severity: 'error', path, message, hint, at: { path, part } }))
@@ -47,13 +47,15 @@ function refuseTakenNames({ read, grant, platform, refuse }: Judged): void {
       refuse([section, name], "the platform's file has another one with this name", hint, 'key')
     }
   }
-  for (const name of Object.keys(read.settings.services).filter((one) => Object.hasOwn(platform.settings.sites, one)))
+  for (const name of Object.keys(read.settings.services).filter((candidate) =>
+    Object.hasOwn(platform.settings.sites, candidate),
+  ))
     refuse(['services', name], `"windrose drain ${name}" would no longer mean the site`, 'choose another name', 'key')
 }
 
 /** The order of pools counts too. */
-function isCopy(one: unknown, other: unknown): boolean {
-  return JSON.stringify(one) === JSON.stringify(other)
+function isCopy(a: unknown, b: unknown): boolean {
+  return JSON.stringify(a) === JSON.stringify(b)
 }
 
 function refuseForeignUse({ read: { settings }, grant, platform, refuse }: Judged): void {
@@ -98,7 +100,7 @@ function refuseLocalThings({ read: { document, settings }, platform, refuse }: J
     zones: {},
     geo: { ...platform.settings.geo, databases: [], learnt: undefined },
   }
-  for (const { kind, path } of findLocalThings({ document, settings: own })) {
+  for (const { kind, path } of findMachineResources({ document, settings: own })) {
     const hint =
       path[0] === 'checks' ? "use a check of the platform's file" : 'send the endpoints to the API, or use "srv"'
     refuse(path, `a team's file cannot name a ${kind} of the servers`, hint)
@@ -121,7 +123,7 @@ function refuseProbes({ read, grant, refuse }: Judged): void {
     )
   }
   for (const [name, service] of Object.entries(read.settings.services)) {
-    for (const { path, endpoint } of listEndpoints(name, service)) {
+    for (const { path, endpoint } of listWrittenEndpoints(name, service)) {
       const { address, cname, check_address: checked, checks = service.checks } = endpoint
       if (checks.length === 0) continue
       refuseOutside(checked === undefined ? path : [...path, 'check_address'], checked ?? address)

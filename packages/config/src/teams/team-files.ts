@@ -51,7 +51,7 @@ export function upgradedTeamTexts(texts: TeamTexts): TeamTexts {
 }
 
 /** Whether a team has applied nothing, or an empty file. */
-export function isBlank(own: TeamFiles | undefined): boolean {
+export function isBlankTeam(own: TeamFiles | undefined): boolean {
   return (own?.files[TEAM_FILE] ?? '').trim() === ''
 }
 

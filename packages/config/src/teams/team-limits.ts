@@ -4,7 +4,7 @@ import type { TeamSettings } from '../schema/team.ts'
 import type { DocumentPath } from '../yaml/document-path.ts'
 import { problemAt } from '../yaml/source-document.ts'
 import type { ReadTeam } from './read-team.ts'
-import { listEndpoints, listNested } from './references.ts'
+import { listNested, listWrittenEndpoints } from './references.ts'
 
 /** What one team may have, so that it cannot use up what the others need. */
 export const TEAM_LIMITS = {
@@ -64,7 +64,7 @@ function countUse({ services }: TeamSettings): Record<keyof typeof COUNTED, numb
   }
   for (const [name, service] of Object.entries(services)) {
     count(name, [])
-    for (const { endpoint } of listEndpoints(name, service)) {
+    for (const { endpoint } of listWrittenEndpoints(name, service)) {
       counts.endpoints++
       counts.aliases += Number(endpoint.alias !== undefined)
       counts.targets += new Set((endpoint.checks ?? service.checks).flatMap(checkNamesIn)).size

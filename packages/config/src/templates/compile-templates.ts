@@ -1,9 +1,9 @@
 import { formatName, isWithin, parentName, readName } from '@windrose/dns'
 import type { Service } from '@windrose/steering'
 import { type Compilation, isLeftOut, reportAtKey, reportError } from '../compilation.ts'
-import { noService } from '../services/draft-service.ts'
+import { explainNoService } from '../services/draft-service.ts'
 import { asciiName } from '../values/ascii-host.ts'
-import { readPattern, type Template } from '../values/template.ts'
+import { readHostPattern, type Template } from '../values/template.ts'
 
 /** The templates of all zones. */
 export function compileTemplates(compilation: Compilation, services: readonly Service[]): readonly Template[] {
@@ -16,12 +16,12 @@ export function compileTemplates(compilation: Compilation, services: readonly Se
       const path = ['zones', zone, 'templates', pattern]
       const refuse = (message: string, hint: string): void =>
         reportAtKey(compilation, { severity: 'error', path, message, hint })
-      const service = services.find((one) => one.name === name)?.index
+      const service = services.find((candidate) => candidate.name === name)?.index
       if (service === undefined && !isLeftOut(compilation, 'services', name)) {
-        const { message, hint } = noService(services, name)
+        const { message, hint } = explainNoService(services, name)
         reportError(compilation, path, message, hint)
       }
-      const { owner, suffix = '' } = readPattern(pattern, apex) ?? {}
+      const { owner, suffix = '' } = readHostPattern(pattern, apex) ?? {}
       const text = `*${suffix}.`
       if (owner === undefined) {
         refuse('not a pattern of host names', 'a pattern is "*" or starts with "*.", such as "*.apps"')

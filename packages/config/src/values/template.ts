@@ -19,7 +19,7 @@ export interface Template {
 export const HOSTS_MAX = 10_000
 
 /** A pattern as a name, and its `Template.suffix`; undefined if the text is not a pattern. */
-export function readPattern(
+export function readHostPattern(
   pattern: string,
   apex: Name,
 ): { readonly owner: Name; readonly suffix: string } | undefined {

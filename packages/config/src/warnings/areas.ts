@@ -1,4 +1,11 @@
-import { type Database, foldName, type KnownNames, knownNames, type MapRule, nameAreas } from '@windrose/geo'
+import {
+  areasNamedBy,
+  type Database,
+  foldPlaceName,
+  type KnownNames,
+  type MapRule,
+  readKnownNames,
+} from '@windrose/geo'
 import { formatPrefix, maskAddress } from '@windrose/ip'
 import { type Compilation, reportAtKey } from '../compilation.ts'
 import { type Hint, suggest } from '../problems/hint.ts'
@@ -16,7 +23,7 @@ export function warnOfUnknownAreas(
   const asked = areas.filter(({ of }) => of.kind === 'city' || of.kind === 'subdivision' || of.kind === 'asn')
   // Areas that no database can recognise were already reported.
   if (asked.length === 0 || databases === undefined || compilation.problems.some(isError)) return
-  const known = knownNames(databases, nameAreas(asked.map(({ of }) => of)))
+  const known = readKnownNames(databases, areasNamedBy(asked.map(({ of }) => of)))
   for (const area of asked) {
     const unknown = unknownArea(area, known)
     if (unknown !== undefined) reportAtKey(compilation, { severity: 'warning', path: area.path, ...unknown })
@@ -33,7 +40,7 @@ function unknownArea({ of }: NamedArea, known: KnownNames): { message: string; h
   }
   if (of.kind !== 'city' && of.kind !== 'subdivision') return undefined
   const names = (of.kind === 'city' ? known.cities : known.subdivisions).get(of.country)
-  if (names?.has(foldName(of.name))) return undefined
+  if (names?.has(foldPlaceName(of.name))) return undefined
   const message = `no geo database has a ${of.kind} "${of.name}" in ${of.country}: this area matches no client`
   return { message, hint: suggest(of.name, () => [...(names?.values() ?? [])]) }
 }

@@ -63,15 +63,15 @@ export interface SitesInUse extends Pick<Configuration, 'sites' | 'services'>, P
 
 /** Whether a tolerance joins two sites in some service, and no step `nearest` has to choose between them. */
 export function areNeighbours({ sites, services }: SitesInUse, site: Site, other: Site): boolean {
-  const one = sites.indexOf(site)
+  const index = sites.indexOf(site)
   const two = sites.indexOf(other)
-  const relations = services.map((service) => relationIn(service, one, two))
+  const relations = services.map((service) => relationIn(service, index, two))
   return relations.includes('neighbours') && !relations.includes('rivals')
 }
 
 /** What the steps `nearest` of a service make of two sites. Undefined if none gets both. */
-function relationIn(service: Service, one: number, other: number): 'rivals' | 'neighbours' | undefined {
-  const hasBoth = (indexes: readonly number[]): boolean => indexes.includes(one) && indexes.includes(other)
+function relationIn(service: Service, index: number, other: number): 'rivals' | 'neighbours' | undefined {
+  const hasBoth = (indexes: readonly number[]): boolean => indexes.includes(index) && indexes.includes(other)
   const hasNearest = allSteps(service.steps).some(({ kind }) => kind === 'nearest')
   if (!hasNearest || !hasBoth(service.pools.map(({ site }) => site))) return undefined
   let relation: 'rivals' | 'neighbours' | undefined

@@ -28,12 +28,12 @@ export function warnOfLargeAnswers(
     if (ownOctets === undefined) continue
     for (const family of ['ipv4', 'ipv6'] satisfies Family[]) {
       // Services that do not ask for all addresses answer as many as fit.
-      const counts = servicesWithin(service).map((one) => ({
-        one,
+      const counts = servicesWithin(service).map((nested) => ({
+        one: nested,
         count:
-          one.answers === Number.POSITIVE_INFINITY && !answersAll(one)
+          nested.answers === Number.POSITIVE_INFINITY && !answersAll(nested)
             ? 0
-            : Math.min(one.answers, largestTier(one, family)),
+            : Math.min(nested.answers, largestTier(nested, family)),
       }))
       const { one: largest, count } = counts.reduce((most, other) => (other.count > most.count ? other : most))
       const octets = FIXED_OCTETS + ownOctets + count * RECORD_OCTETS[family]
@@ -67,7 +67,8 @@ function answersAll({ steps }: Service): boolean {
 function largestTier(service: Service, family: Family): number {
   const sizes = possibleTiers(service).map(
     ({ pools }) =>
-      pools.flatMap(({ endpoints }) => endpoints).filter((one) => one.kind === family && one.weight > 0).length,
+      pools.flatMap(({ endpoints }) => endpoints).filter((endpoint) => endpoint.kind === family && endpoint.weight > 0)
+        .length,
   )
   return sizes.reduce((max, size) => Math.max(max, size), 0)
 }

@@ -1,6 +1,6 @@
 import type { Check, ProbeTarget } from '@windrose/health'
 import { formatDuration } from '@windrose/text'
-import { type Compilation, report, reportMistake } from '../compilation.ts'
+import { type Compilation, reportFinding, reportMistake } from '../compilation.ts'
 import type { DocumentPath } from '../yaml/document-path.ts'
 import { scalarSource } from '../yaml/source-document.ts'
 
@@ -17,7 +17,7 @@ export function warnOfLowRates(
     if (due <= maxRate) continue
     const message = `${targets} endpoints, each every ${formatDuration(intervalMs)}, are ${round(due)} probes per second: some will be skipped`
     const hint = `at least ${Math.ceil(due)}, or an interval of ${formatDuration(Math.ceil((targets / maxRate) * 1000))}`
-    report(compilation, { severity: 'warning', path: ['checks', name, 'max_rate'], message, hint })
+    reportFinding(compilation, { severity: 'warning', path: ['checks', name, 'max_rate'], message, hint })
   }
 }
 

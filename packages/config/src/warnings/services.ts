@@ -1,16 +1,16 @@
 import { allSteps, type Pool, type Service } from '@windrose/steering'
 import { formatPlainCount } from '@windrose/text'
 import { type Compilation, reportAtKey, reportMistake } from '../compilation.ts'
-import { hasFamily } from '../services/implied-settings.ts'
+import { poolHasFamily } from '../services/implied-settings.ts'
 import { valueAt } from '../yaml/source-document.ts'
 
 /** Warns if some sites of a service have only one address family while others have both: a client goes to one site for both. */
 export function warnOfMissingFamilies(compilation: Compilation, services: readonly Service[]): void {
   for (const { name, pools, missingFamily } of services) {
     if (missingFamily === 'next_site') continue
-    const served = pools.filter((pool) => hasFamily(pool, 'ipv4') || hasFamily(pool, 'ipv6'))
-    const withIpv4 = served.filter((pool) => hasFamily(pool, 'ipv4'))
-    const withIpv6 = served.filter((pool) => hasFamily(pool, 'ipv6'))
+    const served = pools.filter((pool) => poolHasFamily(pool, 'ipv4') || poolHasFamily(pool, 'ipv6'))
+    const withIpv4 = served.filter((pool) => poolHasFamily(pool, 'ipv4'))
+    const withIpv6 = served.filter((pool) => poolHasFamily(pool, 'ipv6'))
     if (withIpv4.length === 0 || withIpv6.length === 0) continue
     const warn = (message: string): void => {
       const hint = 'add the address, or decide each family alone with missing_family: next_site'

@@ -1,5 +1,5 @@
 import { CELL_KM, type Coordinates, countryAt, countryCoordinates, type Database, greatCircleKm } from '@windrose/geo'
-import { type Compilation, report, reportAtKey, reportMistake } from '../compilation.ts'
+import { type Compilation, reportAtKey, reportFinding, reportMistake } from '../compilation.ts'
 import type { Site } from '../configuration.ts'
 import { kmBetween } from '../services/find-neighbours.ts'
 import { areNeighbours, findIdlePools, type SitesInUse } from './idle-sites.ts'
@@ -104,7 +104,7 @@ export function warnOfMisplacedSites(compilation: Compilation): void {
       ? `did you mean [${meant!.join(', ')}]? Latitude comes first; south and west are negative`
       : 'correct "at" or "country"'
     const message = `[${at.join(', ')}] is ${Math.round(km)} km from the middle of ${country}`
-    report(compilation, { severity: 'warning', path: ['sites', name, 'at'], message, hint })
+    reportFinding(compilation, { severity: 'warning', path: ['sites', name, 'at'], message, hint })
   }
 }
 

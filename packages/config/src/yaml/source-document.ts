@@ -29,7 +29,7 @@ export interface SourceDocument {
 }
 
 /** The file that contains the value at a path. */
-export function sourceOf(document: SourceDocument, path: DocumentPath): SourceText {
+export function sourceTextAt(document: SourceDocument, path: DocumentPath): SourceText {
   const { source, sources } = document.elsewhere?.(path) ?? document
   return sources?.get(path.slice(0, 2).join('/')) ?? sources?.get(String(path[0])) ?? source
 }
@@ -56,7 +56,7 @@ export function problemAt(document: SourceDocument, finding: DocumentFinding): P
     position,
     message: where === '' ? finding.message : `${where}: ${finding.message}`,
     ...hintFields(finding.hint),
-    sourceLine: lineAt(sourceOf(document, finding.at?.path ?? finding.path), position.line),
+    sourceLine: lineAt(sourceTextAt(document, finding.at?.path ?? finding.path), position.line),
   }
   return where === '' ? problem : withFacts(problem, { entry: { path: finding.path, message: finding.message } })
 }
@@ -79,7 +79,7 @@ export function positionOf(whole: SourceDocument, meant: DocumentPath, part: Ent
       offset = startOf(node) ?? offset
     } else node = undefined
   })
-  return positionAt(sourceOf(document, path), offset)
+  return positionAt(sourceTextAt(document, path), offset)
 }
 
 /** The scalar at a path as the file writes it; undefined if there is none. */
@@ -108,7 +108,7 @@ export function nodeAt(whole: SourceDocument, path: DocumentPath): unknown {
 }
 
 /** The entries of a mapping by key, merged ones included, in the order of the file. */
-export function pairsOf({ targets, pairs }: SourceDocument, map: YAMLMap): ReadonlyMap<string, Pair> {
+export function documentPairs({ targets, pairs }: SourceDocument, map: YAMLMap): ReadonlyMap<string, Pair> {
   return mappingPairs(map, targets, pairs)
 }
 
@@ -140,7 +140,7 @@ export function entriesInOrder<Value>(
   const node = nodeAt(document, path)
   if (!isMap(node)) return Object.entries(values)
   // Those of teams are in other files, and come last.
-  return [...new Set([...pairsOf(document, node).keys(), ...Object.keys(values)])].flatMap((name) => {
+  return [...new Set([...documentPairs(document, node).keys(), ...Object.keys(values)])].flatMap((name) => {
     const value = Object.hasOwn(values, name) ? values[name] : undefined
     return value === undefined ? [] : [[name, value] as const]
   })

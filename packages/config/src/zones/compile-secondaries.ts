@@ -2,7 +2,7 @@ import type { PrefixList } from '@windrose/ip'
 import { readServerAddress, SERVER_EXAMPLE, type SocketAddress } from '@windrose/ip'
 import type { TsigKey } from '@windrose/nameserver'
 import { type Compilation, reportError } from '../compilation.ts'
-import { listAny, readPrefixes } from '../geo/read-prefixes.ts'
+import { prefixListOrNone, readPrefixes } from '../geo/read-prefixes.ts'
 import type { ZoneSettings } from '../schema/zone.ts'
 import type { DocumentPath } from '../yaml/document-path.ts'
 import { readTsig } from './read-tsig.ts'
@@ -29,7 +29,7 @@ export function compileSecondaries(
   if (allow.length === 0 && tsig === undefined) {
     reportError(compilation, at, 'no client may transfer the zone', 'name a key with "tsig", or networks with "allow"')
   }
-  const list = listAny(readPrefixes(compilation, [...at, 'allow'], allow))
+  const list = prefixListOrNone(readPrefixes(compilation, [...at, 'allow'], allow))
   const key = tsig === undefined ? undefined : readTsig(compilation, [...at, 'tsig'], tsig, 'error').key
   const notified = notify.flatMap((text, i) => {
     const read = readServerAddress(text)

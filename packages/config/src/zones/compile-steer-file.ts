@@ -12,7 +12,7 @@ import { asciiName } from '../values/ascii-host.ts'
 import { findNameSlip } from '../values/name-slips.ts'
 import { relativeFile } from '../values/relative-file.ts'
 import type { DocumentPath } from '../yaml/document-path.ts'
-import { sourceOf } from '../yaml/source-document.ts'
+import { sourceTextAt } from '../yaml/source-document.ts'
 import { steeringBy } from './compile-steered.ts'
 import { readSteerFile } from './read-steer-file.ts'
 
@@ -111,5 +111,5 @@ function openSteerFile(
   path: DocumentPath,
   { steer_file: name }: ZoneSettings,
 ): ReturnType<FileReader['read']> | undefined {
-  return name === undefined ? undefined : reader.read(relativeFile(sourceOf(document, path).file, name))
+  return name === undefined ? undefined : reader.read(relativeFile(sourceTextAt(document, path).file, name))
 }

@@ -5,7 +5,7 @@ import { serviceOfId } from '@windrose/text'
 import type { SteeredName } from '@windrose/zone'
 import { type Compilation, isLeftOut, reportAtKey, reportError } from '../compilation.ts'
 import type { ZoneSettings } from '../schema/zone.ts'
-import { noService } from '../services/draft-service.ts'
+import { explainNoService } from '../services/draft-service.ts'
 import { asciiName } from '../values/ascii-host.ts'
 import { refuseNameSlip } from '../values/name-slips.ts'
 import type { DocumentPath } from '../yaml/document-path.ts'
@@ -43,9 +43,9 @@ export function steeringBy(
   compilation: Compilation,
   byName: ReadonlyMap<string, Service>,
   reference: string,
-): Pick<SteeredName, 'service' | 'answers'> & { readonly problem?: ReturnType<typeof noService> } {
+): Pick<SteeredName, 'service' | 'answers'> & { readonly problem?: ReturnType<typeof explainNoService> } {
   if (reference === 'whoami') return { service: WHOAMI_SERVICE, answers: [Rtype.A, Rtype.AAAA, Rtype.TXT] }
   const service = byName.get(reference)?.index ?? -1
   if (service >= 0 || isLeftOut(compilation, 'services', serviceOfId(reference))) return { service }
-  return { service, problem: noService(byName, reference) }
+  return { service, problem: explainNoService(byName, reference) }
 }

@@ -5,7 +5,7 @@ import { readServerAddress, SERVER_EXAMPLE } from '@windrose/ip'
 import type { TsigKey } from '@windrose/nameserver'
 import type { Problem } from '@windrose/text'
 import { isChallenge, type SteeredName } from '@windrose/zone'
-import { type Compilation, report, reportError } from '../compilation.ts'
+import { type Compilation, reportError, reportFinding } from '../compilation.ts'
 import { stateDirOf } from '../process/state-dir.ts'
 import type { ZoneSettings } from '../schema/zone.ts'
 import type { DocumentPath } from '../yaml/document-path.ts'
@@ -52,7 +52,7 @@ export function reportMissingCopy(compilation: Compilation, path: DocumentPath, 
     error === undefined
       ? 'not transferred yet'
       : `the saved copy has an error in line ${error.position.line}: ${error.message}`
-  report(compilation, {
+  reportFinding(compilation, {
     severity: 'warning',
     path: [...path, 'records'],
     message: `${reason}: the zone is served as soon as a primary has sent it`,

@@ -3,14 +3,14 @@ import type { Prefix } from '@windrose/ip'
 import type { SiteKey, TsigKey } from '@windrose/nameserver'
 import type { Service } from '@windrose/steering'
 import { isChallenge, type SteeredName } from '@windrose/zone'
-import { type Compilation, isKnown, reportError } from '../compilation.ts'
+import { type Compilation, isKnownEntry, reportError } from '../compilation.ts'
 import { readPrefixes } from '../geo/read-prefixes.ts'
 import { teamOfName } from '../ownership/team.ts'
 import { type Hint, suggest } from '../problems/hint.ts'
 import type { ZoneSettings } from '../schema/zone.ts'
 import { asciiName } from '../values/ascii-host.ts'
 import { readChallengeName } from '../values/challenge-name.ts'
-import { readPattern } from '../values/template.ts'
+import { readHostPattern } from '../values/template.ts'
 import type { DocumentPath } from '../yaml/document-path.ts'
 import { EVERY_NAME } from './compile-challenges.ts'
 import { readTsig } from './read-tsig.ts'
@@ -99,7 +99,7 @@ function checkKind(compilation: Compilation, path: DocumentPath, entry: Entry, z
   }
   if (acme)
     return refuse(['acme'], 'a key is either for a site or for challenges', 'add a second entry with its own key')
-  if (isKnown(compilation, 'sites', site)) return true
+  if (isKnownEntry(compilation, 'sites', site)) return true
   const hint = suggest(site, () => Object.keys(compilation.settings.sites), 'give it an entry in "sites"')
   return refuse(['site'], `there is no site "${site}"`, hint)
 }
@@ -111,14 +111,14 @@ function grantTemplates(
   { site, templates: patterns = [] }: Entry,
   { apex, settings: { templates = {} }, services }: UpdatedZone,
 ): NonNullable<UpdateRule['templates']> {
-  const suffixOf = (pattern: string): string => readPattern(pattern, apex)?.suffix ?? pattern
+  const suffixOf = (pattern: string): string => readHostPattern(pattern, apex)?.suffix ?? pattern
   const known = new Map(Object.entries(templates).map(([pattern, service]) => [suffixOf(pattern), service]))
   for (const [i, pattern] of patterns.entries()) {
     // The team decides whether it has this template.
-    const owner = readPattern(pattern, apex)?.owner
+    const owner = readHostPattern(pattern, apex)?.owner
     if (owner !== undefined && teamOfName(compilation.teams?.all, owner) !== undefined) continue
     const name = known.get(suffixOf(pattern))
-    const service = services.find((one) => one.name === name)
+    const service = services.find((candidate) => candidate.name === name)
     if (name === undefined) {
       const hint = suggest(pattern, () => Object.keys(templates), 'add it there, with the service that its hosts copy')
       reportError(compilation, [...path, i], `"${pattern}" is not listed under "templates" of this zone`, hint)
@@ -149,7 +149,7 @@ function readOwner(
   const isAcme = site === undefined
   const owner = isAcme ? readChallengeName(text, apex) : readName(asciiName(text), apex)
   if ('problem' in owner) return refuse(`not a name: ${owner.problem}`)
-  const found = steered.find((one) => isChallenge(one) === isAcme && equalNames(one.owner, owner))
+  const found = steered.find((candidate) => isChallenge(candidate) === isAcme && equalNames(candidate.owner, owner))
   // The team decides whether it has this name.
   if (teamOfName(compilation.teams?.all, owner) !== undefined) return [nameKey(owner)]
   if (isAcme && settings.acme.includes(EVERY_NAME) && isWithin(owner, apex)) return [nameKey(owner)]

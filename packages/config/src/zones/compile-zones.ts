@@ -8,7 +8,7 @@ import { mayBeCname, refuseMisplacedCnames } from '../services/refuse-misplaced-
 import { asciiName } from '../values/ascii-host.ts'
 import { relativeFile } from '../values/relative-file.ts'
 import type { DocumentPath } from '../yaml/document-path.ts'
-import { entriesInOrder, positionOf, sourceOf } from '../yaml/source-document.ts'
+import { entriesInOrder, positionOf, sourceTextAt } from '../yaml/source-document.ts'
 import { compileChallenges } from './compile-challenges.ts'
 import { compileSecondaries } from './compile-secondaries.ts'
 import { compileSteerFile } from './compile-steer-file.ts'
@@ -148,7 +148,7 @@ function readRecords(
 ): MasterFile | undefined {
   const { reader, document } = compilation
   if (typeof records === 'string') {
-    const read = reader.readMaster(relativeFile(sourceOf(document, path).file, records))
+    const read = reader.readMaster(relativeFile(sourceTextAt(document, path).file, records))
     if (!('problem' in read)) return read
     reportError(compilation, [...path, 'records'], read.problem, 'the master file is relative to this file')
     return undefined

@@ -61,7 +61,7 @@ interface KeptZone extends Omit<CompiledZone, 'hinted'> {
 /** The zone of the compilation before, if its inputs are the same. Otherwise the master file is read into a new one. */
 export function loadZone(compilation: Pick<Compilation, 'reader' | 'cache'>, inputs: ZoneInputs): LoadedZone {
   const { reader, cache } = compilation
-  const key = keyOf(inputs)
+  const key = zoneBuildKey(inputs)
   const known = asNamed(cache.find<KeptZone>(key), inputs.file.file)
   const isUnchanged = known?.included.every(([file, digest]) => {
     const found = reader.readMaster(file)
@@ -101,7 +101,7 @@ function asNamed(known: KeptZone | undefined, file: string): KeptZone | undefine
 const WARNINGS_MAX = 10_000
 
 /** Positions in the configuration are left out of zones with a file: only errors name them. */
-function keyOf(inputs: ZoneInputs): string {
+function zoneBuildKey(inputs: ZoneInputs): string {
   const { apex, steered, isSigned, children, file, teamRecords, isTransferred, signing, check } = inputs
   return buildKey([
     [formatName(apex), file.digest, isTransferred, isSigned, inputs.everyChallenge !== undefined],

@@ -1,5 +1,5 @@
 import type { TsigKey } from '@windrose/nameserver'
-import { type Compilation, report, reportError } from '../compilation.ts'
+import { type Compilation, reportError, reportFinding } from '../compilation.ts'
 import { readCompiledSecret } from '../files/own-file.ts'
 import type { DocumentPath } from '../yaml/document-path.ts'
 import { readTsigKey } from './tsig-key.ts'
@@ -20,7 +20,7 @@ export function readTsig(
   }
   if (key.algorithm === 'hmac-sha1') {
     const message = `${file} has the algorithm hmac-sha1, which RFC 8945 advises against`
-    report(compilation, { severity: 'warning', path, message, hint: 'make a new key: windrose keys tsig NAME' })
+    reportFinding(compilation, { severity: 'warning', path, message, hint: 'make a new key: windrose keys tsig NAME' })
   }
   return { file, key }
 }

@@ -5,11 +5,11 @@ import type { ZoneKey } from '@windrose/dnssec'
 import { DNSKEY_TTL, holdKeys, type KeyProblem, readKeyFolder, signingOf, type ZoneSigning } from '@windrose/dnssec'
 import type { Position } from '@windrose/text'
 import type { Zone } from '@windrose/zone'
-import { type Compilation, report, reportError, reportUnchecked } from '../compilation.ts'
+import { type Compilation, reportError, reportFinding, reportUnchecked } from '../compilation.ts'
 import { buildKey } from '../files/build-key.ts'
 import { relativeFile } from '../values/relative-file.ts'
 import type { DocumentPath } from '../yaml/document-path.ts'
-import { sourceOf } from '../yaml/source-document.ts'
+import { sourceTextAt } from '../yaml/source-document.ts'
 import type { Secondaries } from './compile-secondaries.ts'
 
 /** A zone with its signing keys and its secondaries. */
@@ -36,7 +36,7 @@ export function signZone(
   if (compilation.reader.sandbox !== undefined) return 'unsigned'
   const zone = formatName(apex)
   const now = Date.now() / 1000
-  const directory = folder === undefined ? '' : relativeFile(sourceOf(compilation.document, path).file, folder)
+  const directory = folder === undefined ? '' : relativeFile(sourceTextAt(compilation.document, path).file, folder)
   const keys = folder === undefined ? [] : readKeys(compilation, path, apex, { folder, directory })
   const chain = compilation.chains?.get(zone.toLowerCase())
   const held = chain ? holdKeys(apex, keys, chain, now) : compilation.heldKeys?.get(zone.toLowerCase())
@@ -81,7 +81,7 @@ function readKeys(
   if (fleetKey !== undefined) {
     const message = `${folder} goes to every server, and has the private fleet key ${fleetKey}`
     const hint = 'keep fleet keys in another folder, each on its own machine; replace those that were copied'
-    report(compilation, { severity: 'warning', path, message, hint })
+    reportFinding(compilation, { severity: 'warning', path, message, hint })
   }
   // The public halves count for the revision, so that servers with different keys notice each other: resolvers that ask both
   // would get answers that do not validate.

@@ -8,9 +8,9 @@ import {
   dsRdata,
   keyState,
   makeZoneKey,
-  printZoneKey,
   readKeyFolder,
   signingOf,
+  toKeyFileTexts,
   type ZoneKey,
   type ZoneSigning,
 } from '@windrose/dnssec'
@@ -28,15 +28,15 @@ beforeEach(() => {
 afterEach(() => rmSync(folder, { recursive: true }))
 
 function write(key: ZoneKey): void {
-  const { publicText, privateText } = printZoneKey(key)
+  const { publicText, privateText } = toKeyFileTexts(key)
   writeFileSync(join(folder, `${key.name}.private`), privateText, { mode: 0o600 })
   writeFileSync(join(folder, `${key.name}.key`), publicText)
 }
 
 test.each([Algorithm.ECDSAP256SHA256, Algorithm.ED25519])(
   'a key of algorithm %i is the same after writing and reading',
-  (one) => {
-    const key = makeZoneKey(apex, one, { Created: 1000, Publish: 2000, Activate: 3000 })
+  (algorithm) => {
+    const key = makeZoneKey(apex, algorithm, { Created: 1000, Publish: 2000, Activate: 3000 })
     write(key)
     const [{ privateKey, ...read }] = readKeyFolder(folder, apex) as [ZoneKey]
     expect({ ...read, privateKey: privateKey.export({ format: 'jwk' }) }).toEqual({
@@ -82,22 +82,22 @@ Activate: 20261217205223
 })
 
 describe('a folder is refused', () => {
-  const one = makeZoneKey(apex, Algorithm.ECDSAP256SHA256, {})
+  const zoneKey = makeZoneKey(apex, Algorithm.ECDSAP256SHA256, {})
   const other = makeZoneKey(apex, Algorithm.ECDSAP256SHA256, {})
-  beforeEach(() => write(one))
+  beforeEach(() => write(zoneKey))
 
   test('a folder is refused when everybody can read a private key', () => {
-    chmodSync(join(folder, `${one.name}.private`), 0o604)
+    chmodSync(join(folder, `${zoneKey.name}.private`), 0o604)
     expect(readKeyFolder(folder, apex)).toMatchObject({ problem: expect.stringMatching(/is world-readable/) })
   })
 
   test('a folder is refused when a private key is missing', () => {
-    rmSync(join(folder, `${one.name}.private`))
+    rmSync(join(folder, `${zoneKey.name}.private`))
     expect(readKeyFolder(folder, apex)).toMatchObject({ problem: expect.stringMatching(/\.private: no such file/) })
   })
 
   test('a folder is refused when the server may not read a key, with the command that helps', () => {
-    const secret = join(folder, `${one.name}.private`)
+    const secret = join(folder, `${zoneKey.name}.private`)
     chmodSync(secret, 0)
     chmodSync(folder, 0o755)
     const user = process.geteuid!()
@@ -114,14 +114,14 @@ describe('a folder is refused', () => {
   })
 
   test('a folder is refused when a key is a pipe, which would never end', () => {
-    rmSync(join(folder, `${one.name}.key`))
-    execFileSync('mkfifo', [join(folder, `${one.name}.key`)])
+    rmSync(join(folder, `${zoneKey.name}.key`))
+    execFileSync('mkfifo', [join(folder, `${zoneKey.name}.key`)])
     expect(readKeyFolder(folder, apex)).toMatchObject({ problem: expect.stringMatching(/\.key: it is a pipe/) })
   })
 
   test('a folder is refused when the halves of a key do not belong together', () => {
     write(other)
-    renameSync(join(folder, `${other.name}.private`), join(folder, `${one.name}.private`))
+    renameSync(join(folder, `${other.name}.private`), join(folder, `${zoneKey.name}.private`))
     rmSync(join(folder, `${other.name}.key`))
     expect(readKeyFolder(folder, apex)).toMatchObject({ problem: expect.stringMatching(/private half/) })
   })
@@ -133,9 +133,9 @@ test('a server with other keys, or with other dates for them, has another revisi
     'org.zone': '$TTL 60\n@ SOA ns1 host 1 1h 15m 1w 30\n@ NS ns1\nns1 A 192.0.2.53\n',
   }
   const revisions = new Set<string | undefined>()
-  const one = makeZoneKey(apex, Algorithm.ECDSAP256SHA256, { Activate: 1 })
+  const zoneKey = makeZoneKey(apex, Algorithm.ECDSAP256SHA256, { Activate: 1 })
   const next = makeZoneKey(apex, Algorithm.ECDSAP256SHA256, { Publish: 1, Activate: 4_000_000_000 })
-  for (const key of [one, one, next, { ...one, times: { Activate: 1, Inactive: 4_000_000_000 } }]) {
+  for (const key of [zoneKey, zoneKey, next, { ...zoneKey, times: { Activate: 1, Inactive: 4_000_000_000 } }]) {
     write(key)
     revisions.add((await readWritten(files)).configuration?.revision)
   }

@@ -1,6 +1,6 @@
 import type { EffectBody } from '@windrose/api'
 import type { FleetSet } from '@windrose/fleet'
-import type { GrowingSet, Instruction } from '@windrose/store'
+import type { Instruction, TwoPhaseSet } from '@windrose/store'
 import type { Server } from '../server.ts'
 
 /**
@@ -10,7 +10,7 @@ import type { Server } from '../server.ts'
 export async function awaitServers<T extends Instruction>(
   { host, fleet, id }: Pick<Server, 'host' | 'fleet' | 'id'>,
   set: FleetSet<T>,
-  hasIt: (known: GrowingSet<T>) => boolean,
+  hasIt: (known: TwoPhaseSet<T>) => boolean,
   maxMs = 500,
 ): Promise<EffectBody['servers']> {
   const isWaitedFor = () =>
@@ -23,7 +23,7 @@ export async function awaitServers<T extends Instruction>(
 export function listServers<T extends Instruction>(
   { fleet, id }: Pick<Server, 'fleet' | 'id'>,
   set: FleetSet<T>,
-  hasIt: (known: GrowingSet<T>) => boolean,
+  hasIt: (known: TwoPhaseSet<T>) => boolean,
 ): EffectBody['servers'] {
   const have = [id]
   const missing: string[] = []

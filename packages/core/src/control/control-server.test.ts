@@ -1,5 +1,5 @@
 import { ROUTES } from '@windrose/api'
-import { listEndpoints } from '@windrose/monitoring/status/endpoints'
+import { listEndpointBodies } from '@windrose/monitoring/status/endpoints'
 import { AUTHORIZED, openApi, type TestApi, TOKEN } from '@windrose/server/testing/control-api'
 import { CONFIG, openFixture, type ServerFixture } from '@windrose/server/testing/server'
 import { Verdict } from '@windrose/steering'
@@ -194,18 +194,18 @@ describe('the status', () => {
 
   test('names the servers and agents that disagree on an endpoint, with the reason', async () => {
     const memory = new SharedMemory()
-    const one = await openFixture(CONFIG, { memory })
+    const first = await openFixture(CONFIG, { memory })
     const two = await openFixture(CONFIG, { memory, name: 'ns2' })
     const beatAll = async () => {
-      for (let beat = 0; beat < 5; beat++) for (const { fleet } of [one, two]) await fleet.beat()
+      for (let beat = 0; beat < 5; beat++) for (const { fleet } of [first, two]) await fleet.beat()
     }
-    await one.report('192.0.2.1', Verdict.up)
+    await first.report('192.0.2.1', Verdict.up)
     // First they meet: a failure that a newcomer brings along does not count at once.
     await beatAll()
     await two.report('192.0.2.1', Verdict.down)
     await beatAll()
     const { servers, losses } = two.status.summary('127.0.0.1:8053')
-    const [endpoint] = listEndpoints(two, {}).listed
+    const [endpoint] = listEndpointBodies(two, {}).listed
     expect(losses.map(({ of }) => of)).toEqual(['fra', 'iad', 'sin', 'all stores'])
     expect(endpoint).toMatchObject({
       checks: 'down',
@@ -222,7 +222,7 @@ describe('the status', () => {
       { vantage: 'fra', name: 'ns1', state: 'voting', version: '1.2.3', answersAlike: true },
     ])
     expect(servers.map(({ disagreesOn }) => disagreesOn)).toEqual([[], ['web/fra/192.0.2.1']])
-    for (const server of [one, two]) await server.close()
+    for (const server of [first, two]) await server.close()
   })
 
   test('shows why the last reload failed, with positions but without file content, because it needs no token', async () => {

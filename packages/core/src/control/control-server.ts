@@ -1,4 +1,4 @@
-import type { Route } from '@windrose/api'
+import type { RouteSpec } from '@windrose/api'
 import type { Role } from '@windrose/system'
 import {
   type FastifyError,
@@ -17,7 +17,7 @@ import { type GuardRules, guard, mayRead } from './access/guard.ts'
 import { limitBodies, USUAL_KIB } from './access/limit-bodies.ts'
 import { limitCallers } from './access/limit-callers.ts'
 import { addSessionRoutes } from './access/session-routes.ts'
-import { explainError } from './explain-error.ts'
+import { explainApiError } from './explain-error.ts'
 import { HTTP_OPTIONS } from './http-options.ts'
 import { addMonitoringRoutes } from './monitoring.ts'
 import { addPageRoutes } from './page-routes.ts'
@@ -70,7 +70,7 @@ export function createControlServer(
   })
   sendHeadersEarly(http, server.host.clock)
   http.setErrorHandler<FastifyError>((error, request, reply) => {
-    const { status, detail } = explainError(error, request)
+    const { status, detail } = explainApiError(error, request)
     if (status >= 500 && !(error instanceof ApiError))
       server.log.error(
         { event: 'request_failed', err: error, path: request.url },
@@ -119,7 +119,7 @@ declare module 'fastify' {
   interface FastifyContextConfig {
     /** The role that a route needs, if it is not one of today's API. */
     needs?: Role
-    touches?: Route['touches']
+    touches?: RouteSpec['touches']
   }
   interface FastifyInstance {
     /** Throws an ApiError if the request is not allowed, or no longer. */

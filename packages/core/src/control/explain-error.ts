@@ -3,7 +3,7 @@ import { ApiError } from '../api-error.ts'
 import { formatBodyLimit } from './access/limit-bodies.ts'
 
 /** The status and the sentence that a caller gets for an error. */
-export function explainError(
+export function explainApiError(
   error: FastifyError | ApiError,
   { routeOptions }: FastifyRequest,
 ): { status: number; detail: string } {

@@ -3,7 +3,7 @@ import type { ReadyBody } from '@windrose/api'
 import type { Clock } from '@windrose/system'
 import { type FastifyInstance, type FastifyRequest, fastify } from 'fastify'
 import { composeError } from '../api-error.ts'
-import { type MetricFamily, streamMetrics } from '../metrics/print-metrics.ts'
+import { type MetricFamily, streamMetrics } from '../metrics/format-metrics.ts'
 import { HTTP_OPTIONS } from './http-options.ts'
 
 /** A server, an agent or a controller, as supervisors and Prometheus see it. */

@@ -1,6 +1,6 @@
 import type { WhatIfRefusal } from '@windrose/what-if'
 import { ApiError } from '../api-error.ts'
-import { flattenProblem } from '../print-values.ts'
+import { flattenProblem } from '../format-values.ts'
 
 /** Returns the result of a what-if task, or throws an ApiError with the reason why there is none. */
 export function orThrow<Body extends object>(result: Body | WhatIfRefusal | { readonly unavailable: string }): Body {

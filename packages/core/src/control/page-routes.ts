@@ -18,7 +18,7 @@ export function addPageRoutes(http: FastifyInstance, host: Host): void {
     files ??= readFiles(host)
     const content = (await files).get(name)
     if (content === undefined) throw new ApiError(404, `no such file: ${name.slice(0, 100)}`)
-    const coding = CODINGS.find((one) => acceptsCoding(one, reply.request.headers['accept-encoding']))
+    const coding = CODINGS.find((candidate) => acceptsCoding(candidate, reply.request.headers['accept-encoding']))
     if (coding !== undefined) reply.header('content-encoding', coding)
     reply
       .type(TYPES[extname(name)]!)

@@ -1,10 +1,10 @@
 import type { X509Certificate } from 'node:crypto'
-import { type Authority, buildChain, commonNameOf, readAuthorities, readSent } from '@windrose/agent'
+import { type Authority, buildChain, commonNameOf, readPemAuthorities, readSentCertificates } from '@windrose/agent'
 import type { Check, TlsOptions } from '@windrose/health'
 import type { Store } from '@windrose/store'
 import { findLocalFile, loadText, type Machine, type StoreAccess } from '@windrose/system'
 import { printableText } from '@windrose/text'
-import { type CredentialEnd, termOf } from './credential-end.ts'
+import { type CredentialEnd, credentialTerm } from './credential-end.ts'
 
 /** A file with certificates that a process uses. */
 export interface CertificateFile {
@@ -117,10 +117,10 @@ export class CertificateWatch {
     const load = async (): Promise<string> =>
       loadText(disk, use === 'checks' ? await findLocalFile(disk, this.#localDir, file) : file)
     const text = loaded ?? (await load().catch(() => ''))
-    const before = this.#files.filter((one) => one.file === file && one.use === use)
-    const same = before.find((one) => one.text === text)
+    const before = this.#files.filter((known) => known.file === file && known.use === use)
+    const same = before.find((known) => known.text === text)
     if (same !== undefined) return same
-    const found = readAuthorities(text)
+    const found = readPemAuthorities(text)
     const isReadable = found.length > 0
     return { file, use, text, isReadable, certificates: isReadable ? found : (before[0]?.certificates ?? []) }
   }
@@ -134,13 +134,15 @@ export class CertificateWatch {
     if (last?.linkSince === linkSince) {
       const isUrgent = last.chains
         .values()
-        .some((chain) => chain.length === 0 || chain.some((one) => datesOf(one).dueAt <= clock.wallMs()))
+        .some(
+          (chain) => chain.length === 0 || chain.some((certificate) => datesOf(certificate).dueAt <= clock.wallMs()),
+        )
       if (at - last.at < (isUrgent ? URGENT_HANDSHAKE_MS : HANDSHAKE_MS)) return
     }
     const nodes = await store.readCertificates?.().catch(() => undefined)
     if (nodes === undefined) return
     const chains = [...nodes].map(
-      ([node, leaf]) => [node, leaf ? readSent(leaf) : (last?.chains.get(node) ?? [])] as const,
+      ([node, leaf]) => [node, leaf ? readSentCertificates(leaf) : (last?.chains.get(node) ?? [])] as const,
     )
     this.#handshakes.set(store, { at, linkSince, chains: new Map(chains) })
   }
@@ -150,7 +152,7 @@ export class CertificateWatch {
     const all = certificates.map(({ certificate }) => certificate)
     if (use !== 'authorities') return this.#endsOfChain(all, `for ${use} in ${file}`, file)
     const last = all.sort((a, b) => Date.parse(a.validTo) - Date.parse(b.validTo)).slice(-1)
-    return last.map((one) => endOf(one, `in ${file}`, file))
+    return last.map((certificate) => endOf(certificate, `in ${file}`, file))
   }
 
   #endsOfChain(sent: readonly X509Certificate[], where: string, file?: string): readonly CertificateEnd[] {
@@ -159,10 +161,10 @@ export class CertificateWatch {
       sent,
       bundles.flatMap(({ certificates }) => certificates),
     )
-    if (anchor === undefined) return sent.map((one) => endOf(one, where, file))
+    if (anchor === undefined) return sent.map((certificate) => endOf(certificate, where, file))
     const bundle = bundles.find(({ certificates }) => certificates.includes(anchor))!.file
-    return chain.map((one) =>
-      one === anchor.certificate ? endOf(one, `in ${bundle}`, bundle) : endOf(one, where, file),
+    return chain.map((certificate) =>
+      certificate === anchor.certificate ? endOf(certificate, `in ${bundle}`, bundle) : endOf(certificate, where, file),
     )
   }
 }
@@ -170,8 +172,8 @@ export class CertificateWatch {
 const HANDSHAKE_MS = 600_000
 const URGENT_HANDSHAKE_MS = 15_000
 
-function datesOf({ validFrom, validTo }: X509Certificate): ReturnType<typeof termOf> {
-  return termOf(Date.parse(validFrom), Date.parse(validTo))
+function datesOf({ validFrom, validTo }: X509Certificate): ReturnType<typeof credentialTerm> {
+  return credentialTerm(Date.parse(validFrom), Date.parse(validTo))
 }
 
 function endOf(certificate: X509Certificate, where: string, file: string | undefined): CertificateEnd {

@@ -1,7 +1,7 @@
 import type { KeptToken } from '@windrose/config'
 import type { Log } from '@windrose/system'
+import { formatTime } from '../format-values.ts'
 import type { Metric } from '../metrics/metric.ts'
-import { formatTime } from '../print-values.ts'
 
 /** A certificate or token that windrose depends on. Times are in epoch milliseconds. */
 export interface CredentialEnd {
@@ -26,7 +26,7 @@ const TOKEN_LIFE_MIN_MS = 7 * DAY_MS
  * When a credential is due and when it ends. Programs renew when a third or a fifth of the lifetime is left. At a sixth, the renewal is
  * overdue.
  */
-export function termOf(startsAt: number, endsAt: number): Pick<CredentialEnd, 'dueAt' | 'endsAt'> {
+export function credentialTerm(startsAt: number, endsAt: number): Pick<CredentialEnd, 'dueAt' | 'endsAt'> {
   return { dueAt: endsAt - Math.min(MARGIN_MAX_MS, (endsAt - startsAt) / 6), endsAt }
 }
 
@@ -37,7 +37,7 @@ export function listTokenEnds(tokens: readonly KeptToken[]): readonly Credential
     const startsAt = issued === undefined ? 0 : Date.parse(issued)
     const endsAt = Date.parse(expires)
     if (endsAt - startsAt < TOKEN_LIFE_MIN_MS) return []
-    return { subject: `token ${name}`, title: `token ${name}`, team, ...termOf(startsAt, endsAt) }
+    return { subject: `token ${name}`, title: `token ${name}`, team, ...credentialTerm(startsAt, endsAt) }
   })
 }
 
@@ -47,7 +47,7 @@ export interface DueEnd extends CredentialEnd {
 }
 
 /** The credentials of a server or agent. It logs each one when it becomes due, and again when it has ended. */
-export class EndList {
+export class CredentialEnds {
   readonly #log: Log
   /** Each credential once, in the order in which they become due. */
   all: readonly CredentialEnd[] = []
@@ -77,7 +77,7 @@ export class EndList {
 const SERIES_MAX = 1000
 
 /** The metrics of credentials, for servers and for agents that run without a server. */
-export const END_METRICS: readonly Metric<{ readonly ends: EndList }>[] = [
+export const END_METRICS: readonly Metric<{ readonly ends: CredentialEnds }>[] = [
   {
     name: 'windrose_credential_expiry_timestamp_seconds',
     type: 'gauge',

@@ -7,7 +7,7 @@ import { PROBLEM_KINDS } from '@windrose/api'
 import { openFixture } from '@windrose/server/testing/server'
 import { Verdict } from '@windrose/steering'
 import { ENDPOINT_METRICS } from './endpoint-metrics.ts'
-import { streamMetrics } from './print-metrics.ts'
+import { streamMetrics } from './format-metrics.ts'
 
 const ROOT = join(__dirname, '../../../..')
 const RULES = join(ROOT, 'deploy/prometheus/windrose.rules.yml')

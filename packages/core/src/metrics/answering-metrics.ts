@@ -2,8 +2,8 @@ import type { ThreadStatus } from '@windrose/answering'
 import { formatRcode } from '@windrose/dns'
 import { Counter } from '@windrose/nameserver'
 import type { Server } from '../server.ts'
+import type { MetricSample } from './format-metrics.ts'
 import type { Metric } from './metric.ts'
-import type { MetricSample } from './print-metrics.ts'
 
 /** Metrics from the counters of the answering threads. */
 export const ANSWERING_METRICS: readonly Metric<Server>[] = [

@@ -3,8 +3,8 @@ import type { EndpointHealth } from '@windrose/steering'
 import { cellVerdict, healthOf, isDrained, Verdict } from '@windrose/steering'
 import type { Server } from '../server.ts'
 import { VERDICT_WORDS } from '../transition-log.ts'
+import { formatLabels } from './format-metrics.ts'
 import type { Metric } from './metric.ts'
-import { formatLabels } from './print-metrics.ts'
 
 /**
  * Metrics of single endpoints. There may be a hundred thousand, and few change between two scrapes. So their lines are cached in

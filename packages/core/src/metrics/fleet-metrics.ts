@@ -2,8 +2,8 @@ import { PROBLEM_KINDS } from '@windrose/api'
 import { TargetState } from '@windrose/health'
 import { findDiffering, peerState } from '../fleet-summary.ts'
 import type { Server } from '../server.ts'
+import type { MetricSample } from './format-metrics.ts'
 import type { Metric } from './metric.ts'
-import type { MetricSample } from './print-metrics.ts'
 import { STORE_UP } from './store-metrics.ts'
 
 /** Metrics of problems, and of the servers, agents and stores that health comes from. */

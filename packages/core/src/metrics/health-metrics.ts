@@ -1,10 +1,10 @@
 import type { SiteUse } from '@windrose/fleet'
-import { countEndpoints } from '../fleet-summary.ts'
+import { countEndpointStates } from '../fleet-summary.ts'
 import type { Server } from '../server.ts'
 import { VERDICT_WORDS } from '../transition-log.ts'
 import { ENDPOINT_METRICS } from './endpoint-metrics.ts'
+import type { MetricSample } from './format-metrics.ts'
 import type { Metric } from './metric.ts'
-import type { MetricSample } from './print-metrics.ts'
 import { AGENT_METRICS } from './prober-metrics.ts'
 
 /** Metrics of endpoint health, and of this server's own prober. */
@@ -48,7 +48,7 @@ export const HEALTH_METRICS: readonly Metric<Server>[] = [
 
 function countByVerdict({ fleet: { endpointIndex }, served }: Server, by: 'service' | 'site'): readonly MetricSample[] {
   const { configuration } = served.current.compiled
-  const counts = countEndpoints(configuration, endpointIndex.table.health, by)
+  const counts = countEndpointStates(configuration, endpointIndex.table.health, by)
   return configuration[`${by}s`].flatMap(({ name }, i) =>
     [...VERDICT_WORDS, 'passive' as const].flatMap((verdict) => {
       const value = counts[i]![verdict]

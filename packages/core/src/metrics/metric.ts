@@ -1,4 +1,4 @@
-import type { MetricFamily } from './print-metrics.ts'
+import type { MetricFamily } from './format-metrics.ts'
 
 /** A metric, and how to read its samples from a source, such as a feature. Nothing is counted only for metrics. */
 export interface Metric<Source> extends Omit<MetricFamily, 'samples'> {
@@ -6,7 +6,7 @@ export interface Metric<Source> extends Omit<MetricFamily, 'samples'> {
 }
 
 /** Reads the present values of these metrics. */
-export function collect<Source>(metrics: readonly Metric<Source>[], source: Source): readonly MetricFamily[] {
+export function collectMetrics<Source>(metrics: readonly Metric<Source>[], source: Source): readonly MetricFamily[] {
   return metrics.map(({ collect, ...metric }) => ({ ...metric, samples: collect(source) }))
 }
 
@@ -15,7 +15,7 @@ export class Metrics {
   readonly #collectors: (() => readonly MetricFamily[])[] = []
 
   add<Source>(metrics: readonly Metric<Source>[], source: Source): void {
-    this.#collectors.push(() => collect(metrics, source))
+    this.#collectors.push(() => collectMetrics(metrics, source))
   }
 
   collect(): readonly MetricFamily[] {

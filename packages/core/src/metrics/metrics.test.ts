@@ -7,7 +7,7 @@ import { Verdict } from '@windrose/steering'
 import { realClock } from '@windrose/system'
 import { SharedMemory } from '../../../store/src/testing/memory-store.ts'
 import type { Server } from '../server.ts'
-import { type MetricSample, streamMetrics } from './print-metrics.ts'
+import { type MetricSample, streamMetrics } from './format-metrics.ts'
 
 const formatMetrics = (families) => readText(streamMetrics(families, realClock))
 
@@ -183,12 +183,12 @@ describe('the numbers', () => {
 
   test('metrics count other servers and agents by vantage and state, and servers that answer differently', async () => {
     const memory = new SharedMemory()
-    const one = await openFixture(CONFIG, { memory })
+    const first = await openFixture(CONFIG, { memory })
     const two = await openFixture(CONFIG, { memory, name: 'ns2' })
     try {
       // The start was the first beat.
-      for (let beat = 0; beat < 3; beat++) for (const { fleet } of [one, two]) await fleet.beat()
-      expect(await lines(one)).toEqual(
+      for (let beat = 0; beat < 3; beat++) for (const { fleet } of [first, two]) await fleet.beat()
+      expect(await lines(first)).toEqual(
         expect.arrayContaining([
           'windrose_store_up{store="store"} 1',
           'windrose_witnesses{kind="server",vantage="iad",state="voting"} 1',
@@ -198,7 +198,7 @@ describe('the numbers', () => {
         ]),
       )
     } finally {
-      for (const server of [one, two]) await server.close()
+      for (const server of [first, two]) await server.close()
     }
   })
 

@@ -1,6 +1,6 @@
 import { DURATION_BOUNDS_MS, type DurationCounts, type ProberStats } from '@windrose/agent'
+import type { MetricSample } from './format-metrics.ts'
 import type { Metric } from './metric.ts'
-import type { MetricSample } from './print-metrics.ts'
 
 /** Metrics of a prober, in a server or an agent. */
 export const AGENT_METRICS: readonly Metric<ProberStats>[] = [

@@ -1,10 +1,10 @@
 import type { StatusBody } from '@windrose/api'
-import { availabilityWords, secondsWords } from '@windrose/messages'
+import { formatAvailability, formatTimeLost } from '@windrose/messages'
 import { formatCount, formatRoughDuration } from '@windrose/text'
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import { useResponse } from '../client/use-response.ts'
-import { Filter, matches } from '../common/filter.tsx'
+import { Filter, matchesFilter } from '../common/filter.tsx'
 import { useFirstRows, worstFirst } from '../common/first-rows.tsx'
 import { linkTo } from '../route.ts'
 import { DayLegend, DayStrip } from './day-strip.tsx'
@@ -16,7 +16,7 @@ const ASKED_MAX = 100
 /** A figure and a strip of days for each service, the lowest availability first. */
 export function AvailabilityList({ status }: { readonly status: StatusBody }): JSX.Element {
   const [filter, setFilter] = useState('')
-  const names = status.services.flatMap(({ name }) => (matches([name], filter) ? name : []))
+  const names = status.services.flatMap(({ name }) => (matchesFilter([name], filter) ? name : []))
   const hasMany = status.services.length > SHOWN
   const { body, error, isOld } = useResponse(
     'GET /api/v1/availability/days',
@@ -37,21 +37,21 @@ export function AvailabilityList({ status }: { readonly status: StatusBody }): J
       ) : (
         <>
           <ul class="strips">
-            {shown.map((one) => (
-              <li key={one.service}>
-                <a class="row" href={linkTo('service', { name: one.service })}>
-                  {one.service}
+            {shown.map((service) => (
+              <li key={service.service}>
+                <a class="row" href={linkTo('service', { name: service.service })}>
+                  {service.service}
                 </a>
                 <span>
-                  {availabilityWords(one.availability)}
-                  {one.availability !== null && one.noDataSeconds > one.measuredSeconds && (
-                    <span class="faint"> of {formatRoughDuration(one.measuredSeconds * 1000)}</span>
+                  {formatAvailability(service.availability)}
+                  {service.availability !== null && service.noDataSeconds > service.measuredSeconds && (
+                    <span class="faint"> of {formatRoughDuration(service.measuredSeconds * 1000)}</span>
                   )}
                 </span>
-                {one.lastResortSeconds > 0 && (
-                  <span class="resort-time">last resort for {secondsWords(one.lastResortSeconds)}</span>
+                {service.lastResortSeconds > 0 && (
+                  <span class="resort-time">last resort for {formatTimeLost(service.lastResortSeconds)}</span>
                 )}
-                <DayStrip service={one} from={body.from} />
+                <DayStrip service={service} from={body.from} />
               </li>
             ))}
           </ul>

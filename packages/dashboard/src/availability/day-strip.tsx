@@ -1,5 +1,5 @@
 import type { AvailabilityDaysBody } from '@windrose/api'
-import { estimateWords, figuresWords } from '@windrose/messages'
+import { formatAvailabilityFigures, formatEstimateNote } from '@windrose/messages'
 import type { JSX } from 'preact'
 import { GRADES, gradeDay } from './grade-day.ts'
 
@@ -11,7 +11,7 @@ interface DayStripProps {
 /** A bar for each day, today on the right. It is filled as far as the day has data. */
 export function DayStrip({ service, from }: DayStripProps): JSX.Element {
   return (
-    <div class="days" role="img" aria-label={figuresWords(service)}>
+    <div class="days" role="img" aria-label={formatAvailabilityFigures(service)}>
       {service.days.map((day, i) => {
         const date = new Date(Date.parse(from) + i * 86_400_000).toISOString().slice(0, 10)
         const { grade, known } = gradeDay(day)
@@ -20,7 +20,7 @@ export function DayStrip({ service, from }: DayStripProps): JSX.Element {
             key={date}
             class={`day ${grade}`}
             style={{ '--v': String(known) }}
-            title={`${date}: ${figuresWords(day)}`}
+            title={`${date}: ${formatAvailabilityFigures(day)}`}
           />
         )
       })}
@@ -39,7 +39,7 @@ export function DayLegend({ body }: { readonly body: AvailabilityDaysBody }): JS
           </span>
         ))}
       </p>
-      <p class="note">{[estimateWords(body), ...body.notes].join(' ')}</p>
+      <p class="note">{[formatEstimateNote(body), ...body.notes].join(' ')}</p>
     </>
   )
 }

@@ -1,4 +1,4 @@
-import { availabilityWords, figuresWords } from '@windrose/messages'
+import { formatAvailability, formatAvailabilityFigures } from '@windrose/messages'
 import type { JSX } from 'preact'
 import { useResponse } from '../client/use-response.ts'
 import { Chip } from '../sites/site-table.tsx'
@@ -27,7 +27,7 @@ export function ServiceAvailability({ service, colours, mark }: ServiceAvailabil
     <section>
       <div class="head">
         <h2>Availability, last 30 days</h2>
-        <span>{own ? figuresWords(own) : (error ?? (body ? 'no data' : 'Loading …'))}</span>
+        <span>{own ? formatAvailabilityFigures(own) : (error ?? (body ? 'no data' : 'Loading …'))}</span>
       </div>
       {body && own && <DayStrip service={own} from={body.from} />}
       {(sites.length > 0 || report.error) && (
@@ -36,7 +36,7 @@ export function ServiceAvailability({ service, colours, mark }: ServiceAvailabil
           {sites.map(({ site, availability }) => (
             <span key={site}>
               <Chip colour={colours.get(site)} />
-              <b>{site}</b> {availabilityWords(availability)}
+              <b>{site}</b> {formatAvailability(availability)}
             </span>
           ))}
         </p>

@@ -1,7 +1,7 @@
-import { type ApiClient, type ApiRequest, type CallOptions, createClient, type ErrorBody } from '@windrose/api'
+import { type ApiClient, type ApiRequest, type CallOptions, createApiClient, type ErrorBody } from '@windrose/api'
 
 /** An error of the server, as a sentence for people. */
-export class Refused extends Error {
+export class ApiRefusal extends Error {
   readonly status: number
 
   constructor(status: number, detail: string) {
@@ -16,7 +16,7 @@ interface PageCallOptions extends CallOptions {
 }
 
 /** The control API of the server of this page. A call rejects with a Refused, even if the server does not answer. */
-export const api: ApiClient<PageCallOptions> = createClient<PageCallOptions>(send)
+export const api: ApiClient<PageCallOptions> = createApiClient<PageCallOptions>(send)
 
 let askForSignIn = async (): Promise<boolean> => false
 
@@ -32,17 +32,17 @@ async function send(request: ApiRequest, options: PageCallOptions): Promise<unkn
   if (status === 401 && request.method !== 'GET' && options.token === undefined) {
     // The change was refused before it began, so it is safe to send it again.
     if (await askForSignIn()) return send(request, options)
-    throw new Refused(status, 'you are not signed in')
+    throw new ApiRefusal(status, 'you are not signed in')
   }
   if (status === 204) return undefined
   if (response.ok) return response.json().catch(failSilent)
   const { detail }: Partial<ErrorBody> = await response.json().catch(() => ({}))
-  throw new Refused(status, detail ?? `the server returned status ${status}`)
+  throw new ApiRefusal(status, detail ?? `the server returned status ${status}`)
 }
 
 function fetchResponse({ method, path, body }: ApiRequest, { signal, token }: PageCallOptions): Promise<Response> {
   // The browser refuses to send such a header, with the same error as for a lost connection.
-  if (/[^ -~]/.test(token ?? '')) throw new Refused(401, 'a token has only ASCII characters; copy it again')
+  if (/[^ -~]/.test(token ?? '')) throw new ApiRefusal(401, 'a token has only ASCII characters; copy it again')
   const headers = {
     ...(body && { 'content-type': 'application/json' }),
     ...(token && { authorization: `Bearer ${token}` }),
@@ -52,5 +52,5 @@ function fetchResponse({ method, path, body }: ApiRequest, { signal, token }: Pa
 }
 
 function failSilent(): never {
-  throw new Refused(0, 'the server is not responding')
+  throw new ApiRefusal(0, 'the server is not responding')
 }

@@ -5,7 +5,7 @@ import { setServerClock } from './server-clock.ts'
 import type { Session } from './session.ts'
 
 /** The last status from the server. */
-export interface Live {
+export interface LiveStatus {
   readonly status: StatusBody | undefined
   /** Milliseconds since it arrived, or since the page was opened. */
   readonly ageMs: number
@@ -19,7 +19,7 @@ const STALE_MS = 5000
 const LOST_MS = 10_000
 
 /** Receives the status while the user may read it. With a team, it is that team's. After a session has ended, its last status stays. */
-export function useLive({ access, refresh }: Session, team: string | undefined): Live {
+export function useLive({ access, refresh }: Session, team: string | undefined): LiveStatus {
   const [received, setStatus] = useState<StatusBody>()
   const [receivedAt, setReceivedAt] = useState(readClocks)
   const [, setTicks] = useState(0)

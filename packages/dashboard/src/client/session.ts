@@ -1,7 +1,7 @@
 import type { SessionBody } from '@windrose/api'
 import { type Context, createContext } from 'preact'
 import { useCallback, useContext, useEffect, useMemo, useRef, useState } from 'preact/hooks'
-import { api, onSignedOut, Refused } from './api.ts'
+import { ApiRefusal, api, onSignedOut } from './api.ts'
 
 /** The user of the page, and what they may do. */
 export interface Session {
@@ -36,7 +36,7 @@ export function useOwnSession(): Session {
   const refresh = useCallback(() => {
     asking.current?.abort()
     asking.current = new AbortController()
-    askWhoIsIt(asking.current.signal).then(
+    fetchSession(asking.current.signal).then(
       (next) => setUser((old) => ({ known: next, ended: next.by === null ? (old.known?.by ?? old.ended) : null })),
       () => {},
     )
@@ -90,21 +90,21 @@ export function useOwnSession(): Session {
 }
 
 /** The server answers this question for everybody, so a refusal comes from a proxy whose own session has ended. */
-async function askWhoIsIt(signal: AbortSignal): Promise<SessionBody> {
+async function fetchSession(signal: AbortSignal): Promise<SessionBody> {
   try {
     return await api.call('GET /api/v1/session', {}, { signal })
   } catch (error) {
-    if (error instanceof Refused && (error.status === 401 || error.status === 403)) return NOBODY
+    if (error instanceof ApiRefusal && (error.status === 401 || error.status === 403)) return NOBODY
     throw error
   }
 }
 
 /** Gives components the session of the page. */
-export const SessionContext: Context<Session | undefined> = createContext<Session | undefined>(undefined)
+export const PageSessionContext: Context<Session | undefined> = createContext<Session | undefined>(undefined)
 
 /** The session of the page. */
 export function useSession(): Session {
-  return useContext(SessionContext)!
+  return useContext(PageSessionContext)!
 }
 
 function mayOperate(known: SessionBody | undefined): boolean {

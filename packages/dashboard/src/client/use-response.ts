@@ -1,7 +1,7 @@
 import type { CallableKey, Input, Output, StatusBody } from '@windrose/api'
 import { type Context, createContext } from 'preact'
 import { useContext, useEffect, useRef, useState } from 'preact/hooks'
-import { api, Refused } from './api.ts'
+import { ApiRefusal, api } from './api.ts'
 import { createPoller, type Poller } from './poller.ts'
 
 /** The last response to a request, and the error of the present one. */
@@ -12,7 +12,7 @@ export interface Fetched<Body> {
   readonly isOld: boolean
 }
 
-/** The number of gaps in the events: see `Live`. */
+/** The number of gaps in the events: see `LiveStatus`. */
 export const GapsContext: Context<number> = createContext(0)
 
 /**
@@ -40,7 +40,7 @@ export function useResponse<Key extends CallableKey & `GET ${string}`>(
       (error) => {
         setKept((old) => ({ request, body: old.request === request ? old.body : undefined, error: error.message }))
         // Retry only if the server is busy or unreachable; other errors are permanent.
-        return error instanceof Refused && (error.status === 0 || error.status === 503)
+        return error instanceof ApiRefusal && (error.status === 0 || error.status === 503)
       },
     )
     return poller.current.stop
@@ -69,7 +69,7 @@ interface Kept<Body> extends Omit<Fetched<Body>, 'isOld'> {
 const NONE: Kept<never> = { body: undefined, error: undefined }
 
 /** A mark that changes when clients may get other sites, and when the history has a new entry. */
-export function markOf({ config, services, sites, overrides, planned, incidents, problems }: StatusBody): string {
+export function changeMarkOf({ config, services, sites, overrides, planned, incidents, problems }: StatusBody): string {
   const shares = sites.map(({ load }) => [load?.keeps.toFixed(1), load?.takes.toFixed(1)])
   const counts = services.map(({ endpoints }) => endpoints)
   const since = problems.map((problem) => problem.since)

@@ -20,7 +20,7 @@ export function Filter({ label = 'Filter by service or site', value, onInput }: 
 }
 
 /** Whether each word of the filter is a part of one of the texts, in any case. */
-export function matches(texts: readonly (string | undefined)[], filter: string): boolean {
+export function matchesFilter(texts: readonly (string | undefined)[], filter: string): boolean {
   const all = texts.join(' ').toLowerCase()
   return filter
     .toLowerCase()

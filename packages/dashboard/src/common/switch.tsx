@@ -24,6 +24,6 @@ export function Switch<Choice extends string>({ legend, choices, value, onChoice
 }
 
 /** The record types by the words for their clients. */
-export const FAMILIES = { A: 'IPv4', AAAA: 'IPv6' } as const
+export const FAMILY_WORDS = { A: 'IPv4', AAAA: 'IPv6' } as const
 /** The record type whose clients a view shows. */
-export type ShownFamily = keyof typeof FAMILIES
+export type ShownFamily = keyof typeof FAMILY_WORDS

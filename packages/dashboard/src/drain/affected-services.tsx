@@ -1,5 +1,5 @@
 import type { ClientsBody, PreviewBody } from '@windrose/api'
-import { clock, extentWords, stagesOf } from '@windrose/messages'
+import { formatClock, formatExtent, stagesOf } from '@windrose/messages'
 import { formatCount, formatList, formatPercent, formatRoughDuration } from '@windrose/text'
 import type { JSX } from 'preact'
 import { useResponse } from '../client/use-response.ts'
@@ -31,9 +31,9 @@ export function AffectedServices({
   const { body: all, isOld } = useResponse('GET /api/v1/services', {}, mark)
   const { body: past } = useResponse('GET /api/v1/incidents', { limit: 100 }, mark)
   const last = past?.incidents.find((incident) => incident.site === site)
-  const moveOf = new Map(moves?.map((one) => [one.service, one]))
+  const moveOf = new Map(moves?.map((moved) => [moved.service, moved]))
   const rows = affected.map((service) => {
-    const pools = all?.services.find((one) => one.service === service)?.sites
+    const pools = all?.services.find((listed) => listed.service === service)?.sites
     const others = pools?.flatMap((pool) => (pool.site !== site && pool.up > 0 ? pool.site : []))
     return {
       service,
@@ -84,7 +84,7 @@ export function AffectedServices({
       )}
       {last && (
         <p class="note">
-          Last incident: {site} {extentWords(stagesOf(last)[0], 'went')} at {clock(last.downAt)}
+          Last incident: {site} {formatExtent(stagesOf(last)[0], 'went')} at {formatClock(last.downAt)}
           {last.upAt !== null &&
             !last.isEndUnknown &&
             `, for ${formatRoughDuration(Date.parse(last.upAt) - Date.parse(last.downAt))}`}

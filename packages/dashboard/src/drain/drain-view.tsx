@@ -3,17 +3,17 @@ import {
   drainedName,
   drainHeadline,
   findOverfilled,
-  hourMinute,
-  isLost,
+  formatHourMinute,
+  isSiteLostIn,
   ongoingServices,
   titlesOf,
 } from '@windrose/messages'
 import { formatPercent, listCoveringTargets, parseOverrideTarget, percentInForce, readPercent } from '@windrose/text'
 import type { JSX } from 'preact'
 import { useEffect, useState } from 'preact/hooks'
-import { markOf, useResponse } from '../client/use-response.ts'
-import { Answer } from '../common/answer.tsx'
-import { FAMILIES, type ShownFamily, Switch } from '../common/switch.tsx'
+import { changeMarkOf, useResponse } from '../client/use-response.ts'
+import { MainMessage } from '../common/main-message.tsx'
+import { FAMILY_WORDS, type ShownFamily, Switch } from '../common/switch.tsx'
 import { MapNote, MapTitle } from '../map/map-captions.tsx'
 import { findDeadSites } from '../map/map-colours.ts'
 import { colourSites } from '../map/site-colours.ts'
@@ -57,7 +57,7 @@ export function DrainView({ status, asked }: DrainViewProps): JSX.Element {
   const go = (change: Readonly<Record<string, string>>): void => {
     location.hash = linkTo('drain', { site, service, share: linked, ...change })
   }
-  if (sites.length === 0) return <Answer isHurt={false} heading="There are no sites to drain." lead="" />
+  if (sites.length === 0) return <MainMessage isHurt={false} heading="There are no sites to drain." lead="" />
   return (
     <>
       <div class="wide fields">
@@ -81,7 +81,7 @@ export function DrainView({ status, asked }: DrainViewProps): JSX.Element {
         </label>
       </div>
       {percent === undefined ? (
-        <Answer isHurt={false} heading="Cannot preview this share." lead="Enter a whole number from 1 to 100." />
+        <MainMessage isHurt={false} heading="Cannot preview this share." lead="Enter a whole number from 1 to 100." />
       ) : (
         <DrainPreview key={`${site} ${service}`} {...{ status, site, service, percent, inForce }} />
       )}
@@ -120,12 +120,13 @@ function DrainPreview({ status, site, service, percent: wanted, inForce }: Drain
   // A smaller share does not replace a full drain of somebody else.
   const percent = inForce === 100 ? 100 : wanted
   const isDrained = inForce === percent
-  const { body: preview, error: refusal, isOld: isPreviewOld } = usePreview(target, 'drain', markOf(status))
+  const { body: preview, error: refusal, isOld: isPreviewOld } = usePreview(target, 'drain', changeMarkOf(status))
   const affected = preview?.affected.services ?? []
   // The tables show the present, and a booking may strand a service only later.
   const stranded =
-    preview?.stranded.filter((name) => preview.detours.some((one) => one.service === name && one.from === undefined)) ??
-    []
+    preview?.stranded.filter((name) =>
+      preview.detours.some((detour) => detour.service === name && detour.from === undefined),
+    ) ?? []
   // The map has one service at a time: at first the largest one that the drain affects.
   const [chosen, choose] = useState<string>()
   const mapped = services.filter(({ name }) => (isOneService ? name === service : affected.includes(name)))
@@ -144,7 +145,7 @@ function DrainPreview({ status, site, service, percent: wanted, inForce }: Drain
   } = useResponse(
     'GET /api/v1/clients',
     preview && shown ? { service: shown, type, ...drain } : undefined,
-    `${markOf(status)} ${status.now.slice(0, 16)} ${known}`,
+    `${changeMarkOf(status)} ${status.now.slice(0, 16)} ${known}`,
   )
   const colours = colourSites(sites)
   // For a team, the prediction is that of the service on the map, which is only a part of the load that moves.
@@ -155,16 +156,18 @@ function DrainPreview({ status, site, service, percent: wanted, inForce }: Drain
   if (preview === undefined || affected.length === 0) {
     const lead = refusal ?? (preview ? 'It has no endpoints.' : 'Loading …')
     return (
-      <Answer
+      <MainMessage
         isHurt={false}
         heading={`${refusal || preview ? 'Cannot drain' : 'Preview: drain'} ${what}.`}
         lead={lead}
       />
     )
   }
-  const isSiteLost = status.incidents.some((one) => one.site === site && isLost(one, status))
-  const lacking = status.unconfirmed.filter((one) => isDrained && !one.isEnded && one.action === 'drain' && covers(one))
-  const missing = [...new Set(lacking.flatMap((one) => one.missing))]
+  const isSiteLost = status.incidents.some((incident) => incident.site === site && isSiteLostIn(incident, status))
+  const lacking = status.unconfirmed.filter(
+    (change) => isDrained && !change.isEnded && change.action === 'drain' && covers(change),
+  )
+  const missing = [...new Set(lacking.flatMap((change) => change.missing))]
   const { isRisky, ...effect } = drainHeadline({
     ...chosenPart,
     preview,
@@ -178,11 +181,11 @@ function DrainPreview({ status, site, service, percent: wanted, inForce }: Drain
     lead: 'Clients without another healthy site return to it anyway.',
   }
   const pending = clients === undefined && team === undefined ? (error ?? 'Calculating which clients move …') : ''
-  const failed = status.incidents.filter((one) => one.site === site).flatMap(ongoingServices)
+  const failed = status.incidents.filter((incident) => incident.site === site).flatMap(ongoingServices)
   const all = affected.length === 2 ? 'both' : `all ${affected.length}`
   return (
     <>
-      <Answer
+      <MainMessage
         isHurt={false}
         isOld={isPreviewOld || isOld}
         {...(isSiteLost && !isDrained && !isRisky
@@ -203,28 +206,28 @@ function DrainPreview({ status, site, service, percent: wanted, inForce }: Drain
           <DrainActions
             target={target}
             title={`Drain ${affected.length > 1 && service === '' ? `${all} services at ` : ''}${what}`}
-            isLasting={isSiteLost || affected.every((name) => failed.some((one) => one.service === name))}
+            isLasting={isSiteLost || affected.every((name) => failed.some((hurt) => hurt.service === name))}
             percent={percent}
             isRisky={isRisky}
             fitsAt={preview.detours.length === 0 && findOverfilled(loads) ? nextFit(hours, now) : undefined}
           />
         )}
         {own.length > 0 && <OverrideList status={status} overrides={own} />}
-      </Answer>
+      </MainMessage>
       <div class="wide cols">
         <div class="stack">
           <AffectedServices
             {...{ site, affected, stranded }}
             isDrained={inForce === 100}
             moves={clients && (clients.services ?? (isOneService ? [clients] : undefined))}
-            mark={markOf(status)}
+            mark={changeMarkOf(status)}
           />
           <section class="later" aria-busy={isOld}>
             <div class="head">
               <MapTitle services={mapped} value={shown} onChoice={choose}>
                 Rerouted clients of
               </MapTitle>
-              <Switch legend="Clients" choices={FAMILIES} value={type} onChoice={setType} />
+              <Switch legend="Clients" choices={FAMILY_WORDS} value={type} onChoice={setType} />
             </div>
             <WorldMap
               sites={sites}
@@ -302,7 +305,11 @@ function DrainActions({ fitsAt, isRisky, ...options }: DrainActionsProps): JSX.E
         <OverrideButton {...request} isLink={isRisky} label={`${options.title}${isRisky ? ' anyway' : ''}`} />
       ) : (
         <>
-          <OverrideButton {...request} from={fitsAt} label={`${options.title} at ${hourMinute(fitsAt, 60_000)} UTC`} />
+          <OverrideButton
+            {...request}
+            from={fitsAt}
+            label={`${options.title} at ${formatHourMinute(fitsAt, 60_000)} UTC`}
+          />
           <OverrideButton {...request} isLink label="Drain now anyway" />
         </>
       )}

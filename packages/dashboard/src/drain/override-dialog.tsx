@@ -1,5 +1,5 @@
 import type { OverrideBody, PreviewBody } from '@windrose/api'
-import { hourMinute } from '@windrose/messages'
+import { formatHourMinute } from '@windrose/messages'
 import { formatCount, formatList, formatRoughDuration } from '@windrose/text'
 import type { JSX, TargetedSubmitEvent } from 'preact'
 import { useRef, useState } from 'preact/hooks'
@@ -8,7 +8,7 @@ import { serverNow } from '../client/server-clock.ts'
 import { useSession } from '../client/session.ts'
 import { type Fetched, useResponse } from '../client/use-response.ts'
 import { Dialog } from '../common/dialog.tsx'
-import { describeStart, readStart } from './start-time.ts'
+import { describeStart, readStartTime } from './start-time.ts'
 import { isUnknownOutcome } from './unconfirmed.tsx'
 
 /** An override that a button offers. */
@@ -57,7 +57,7 @@ function OverrideDialog({
   onClose,
 }: OverrideOptions & { readonly onClose: () => void }): JSX.Element {
   const { operate } = useSession()
-  const [time, setTime] = useState(from === undefined ? '' : hourMinute(from, 60_000))
+  const [time, setTime] = useState(from === undefined ? '' : formatHourMinute(from, 60_000))
   // The day is fixed when the time is typed, so a start that passes while the dialog is open does not move to tomorrow.
   const [start, setStart] = useState(from)
   const [span, setSpan] = useState<string>(isLasting ? '' : '2h')
@@ -129,7 +129,7 @@ function OverrideDialog({
             value={time}
             onInput={({ currentTarget: { value } }) => {
               setTime(value)
-              setStart(readStart(value, serverNow()))
+              setStart(readStartTime(value, serverNow()))
             }}
           />
         </label>

@@ -1,5 +1,5 @@
 import type { OverrideBody, StatusBody } from '@windrose/api'
-import { clock, drainedWords, targetName } from '@windrose/messages'
+import { formatClock, formatDrained, targetName } from '@windrose/messages'
 import { formatList, formatRoughDuration } from '@windrose/text'
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
@@ -46,15 +46,15 @@ function Override({ status, override }: { status: StatusBody; override: Override
   const start = Date.parse(startsAt)
   const isPlanned = start > now
   const leftMs = isPlanned ? 0 : start + cachedMs - now
-  const missing = status.unconfirmed.find((one) => one.id === id)?.missing
+  const missing = status.unconfirmed.find((change) => change.id === id)?.missing
   return (
     <>
       <p>
         <b>{name}</b> {isPlanned ? 'will be' : 'is'}{' '}
-        {override.share === undefined ? STATES[action] : drainedWords(override)}
+        {override.share === undefined ? STATES[action] : formatDrained(override)}
         {override.drill === true && ' in a drill'} by {author}
-        {isPlanned && ` from ${clock(start, now)}`}
-        {expiresAt !== null && ` until ${clock(expiresAt, now)}`}: {reason}
+        {isPlanned && ` from ${formatClock(start, now)}`}
+        {expiresAt !== null && ` until ${formatClock(expiresAt, now)}`}: {reason}
       </p>
       {missing && <small class="harm">Not yet at {formatList(missing)}.</small>}
       {status.outsideServers && (

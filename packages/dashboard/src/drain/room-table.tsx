@@ -1,5 +1,5 @@
 import type { ClientsBody, SiteBody } from '@windrose/api'
-import { isDown, WEIGHT_HEADINGS } from '@windrose/messages'
+import { isSiteDown, WEIGHT_HEADINGS } from '@windrose/messages'
 import { formatPercent } from '@windrose/text'
 import type { JSX } from 'preact'
 import { useFirstRows, worstFirst } from '../common/first-rows.tsx'
@@ -24,7 +24,7 @@ export function RoomTable({ sites, colours, clients, service, isDrained }: RoomT
   const severity = (site: SiteBody): number => {
     const { name, load } = site
     const used = load === null ? 0 : (loads.get(name) ?? load.value ?? 0) / load.limit
-    return used > 1 ? 2 + used : isDown(site) ? 2 : Math.abs(shareOf('after', name) - shareOf('before', name))
+    return used > 1 ? 2 + used : isSiteDown(site) ? 2 : Math.abs(shareOf('after', name) - shareOf('before', name))
   }
   const [shown, more] = useFirstRows(worstFirst(sites, severity), MANY_SITES, 'sites')
   return (
@@ -48,9 +48,9 @@ export function RoomTable({ sites, colours, clients, service, isDrained }: RoomT
             return (
               <tr key={name}>
                 <td class="whole">
-                  <Chip colour={isDown(site) ? undefined : colours.get(name)} />
+                  <Chip colour={isSiteDown(site) ? undefined : colours.get(name)} />
                   <b>{name}</b>
-                  {isDown(site) && <small class="harm">down</small>}
+                  {isSiteDown(site) && <small class="harm">down</small>}
                 </td>
                 <td class="n">
                   {clients === undefined ? '…' : formatPercent(shareOf('after', name))}

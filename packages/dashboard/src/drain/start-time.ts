@@ -2,7 +2,7 @@ const MINUTE_MS = 60_000
 const DAY_MS = 86_400_000
 
 /** The next time of day such as `22:30` in UTC, in epoch milliseconds. Undefined means now: for no time, and for the current minute. */
-export function readStart(text: string, now: number): number | undefined {
+export function readStartTime(text: string, now: number): number | undefined {
   if (text === '') return undefined
   const time = Date.parse(`${new Date(now).toISOString().slice(0, 10)}T${text}Z`)
   if (time > now) return time

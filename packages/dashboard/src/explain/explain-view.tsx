@@ -1,22 +1,22 @@
 import type { ExplainedDecisionBody, ExplanationBody, Input, SiteBody, StatusBody } from '@windrose/api'
 import {
   answersOf,
+  decidedSites,
   explainHeadline,
+  formatLearntEntry,
+  formatRoute,
   isClientCode,
-  learntText,
   nameCountry,
-  routeText,
-  sitesOf,
   titlesOf,
   withCountry,
 } from '@windrose/messages'
 import { formatCount, formatPercent, parseEndpointId } from '@windrose/text'
 import type { JSX, TargetedSubmitEvent } from 'preact'
 import { useState } from 'preact/hooks'
-import { markOf, useResponse } from '../client/use-response.ts'
-import { Answer } from '../common/answer.tsx'
+import { changeMarkOf, useResponse } from '../client/use-response.ts'
 import { useFirstRows, worstFirst } from '../common/first-rows.tsx'
-import { ClientMap } from '../map/client-map.tsx'
+import { MainMessage } from '../common/main-message.tsx'
+import { ClientWorldMap } from '../map/client-map.tsx'
 import { MapNote } from '../map/map-captions.tsx'
 import { colourSites } from '../map/site-colours.ts'
 import { linkTo } from '../route.ts'
@@ -31,7 +31,7 @@ interface ExplainViewProps {
 /** Explains why a client gets its answer, or why it got one earlier. */
 export function ExplainView({ status, asked }: ExplainViewProps): JSX.Element {
   const question = questionOf(asked)
-  const { body, error, isOld } = useResponse('GET /api/v1/explain', question, markOf(status))
+  const { body, error, isOld } = useResponse('GET /api/v1/explain', question, changeMarkOf(status))
   const { body: known } = useResponse('GET /api/v1/services', question === undefined ? {} : undefined)
   const name = asked.get('name') ?? body?.question.name ?? known?.services.flatMap(({ names }) => names)[0] ?? ''
   const area = body && 'classes' in body ? body : undefined
@@ -42,14 +42,14 @@ export function ExplainView({ status, asked }: ExplainViewProps): JSX.Element {
   return (
     <>
       <QuestionForm key={`${name} ${asked}`} name={name.replace(/\.$/, '')} asked={asked} />
-      <Answer
+      <MainMessage
         isHurt={false}
         isOld={isOld}
         heading={headline?.heading ?? 'Explain the answer that a client gets.'}
         lead={headline?.lead ?? error ?? waiting}
       >
         {area !== undefined && <AreaParts area={area} colours={colourSites(status.sites)} />}
-      </Answer>
+      </MainMessage>
       {explanation !== undefined && <Explanation body={explanation} status={status} />}
     </>
   )
@@ -116,7 +116,7 @@ function Explanation({ body, status }: ExplanationProps): JSX.Element {
   const { place, past } = body
   const steered = body.names.filter((name) => name.decision !== undefined) as ExplainedDecisionBody[]
   const last = steered.at(-1)
-  const answered = last === undefined ? [] : sitesOf(last)
+  const answered = last === undefined ? [] : decidedSites(last)
   const near = [...answered, ...(last?.clientClass?.sites ?? [])]
   return (
     <div class="wide cols">
@@ -126,7 +126,7 @@ function Explanation({ body, status }: ExplanationProps): JSX.Element {
         ))}
         {place?.latitude !== undefined && answered.length > 0 && (
           <section>
-            <ClientMap
+            <ClientWorldMap
               place={place}
               sites={sites.filter(({ name }) => near.includes(name))}
               decided={last!}
@@ -205,11 +205,11 @@ function EndpointTable({ decided, sites }: EndpointTableProps): JSX.Element {
     ),
   ]
   const [shown, more] = useFirstRows(rows.slice(0, SHOWN), 6, 'endpoints')
-  const routes = new Map(clientClass?.routes?.map((route) => [route.site, routeText(route)]))
+  const routes = new Map(clientClass?.routes?.map((route) => [route.site, formatRoute(route)]))
   return (
     <section>
       <h2>Endpoints</h2>
-      {clientClass?.learnt !== undefined && <p>Measured by real users: {learntText(clientClass.learnt)}.</p>}
+      {clientClass?.learnt !== undefined && <p>Measured by real users: {formatLearntEntry(clientClass.learnt)}.</p>}
       <table class="cards">
         <thead>
           <tr>

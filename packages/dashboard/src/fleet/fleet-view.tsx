@@ -1,11 +1,11 @@
 import type { StatusBody } from '@windrose/api'
 import { formatBuild } from '@windrose/api'
-import { clock, rolloutOutcome } from '@windrose/messages'
+import { formatClock, rolloutOutcome } from '@windrose/messages'
 import { formatCount, formatNumber, formatRoughDuration } from '@windrose/text'
 import type { JSX } from 'preact'
 import { useResponse } from '../client/use-response.ts'
-import { Answer } from '../common/answer.tsx'
 import { useFirstRows, worstFirst } from '../common/first-rows.tsx'
+import { MainMessage } from '../common/main-message.tsx'
 import { describeRate } from '../service/hour-chart.tsx'
 import { fleetHeadline } from './headline.ts'
 
@@ -16,7 +16,7 @@ export function FleetView({ status }: { readonly status: StatusBody }): JSX.Elem
   const isOwn = (vantage: string, name: string): boolean => vantage === servers[0]?.vantage && name === servers[0].name
   return (
     <>
-      <Answer isHurt={false} {...fleetHeadline(status)} />
+      <MainMessage isHurt={false} {...fleetHeadline(status)} />
       <div class="wide stack">
         <section>
           <div class="head">
@@ -39,7 +39,8 @@ export function FleetView({ status }: { readonly status: StatusBody }): JSX.Elem
             <tbody>
               {worstFirst(
                 servers,
-                (one) => severity(one) + Number(one.answersAlike !== true) + Number(!!one.queriesPerSecond?.lost),
+                (server) =>
+                  severity(server) + Number(server.answersAlike !== true) + Number(!!server.queriesPerSecond?.lost),
               ).map(({ vantage, name, answersAlike, revision, dashboard, ...server }) => (
                 <tr key={`${vantage}/${name}`}>
                   <td>
@@ -176,7 +177,7 @@ function describeState(state: Witness['state'], heardSecondsAgo: number | null):
 }
 
 function describeRefusal({ message, problems }: NonNullable<StatusBody['config']['lastError']>): string {
-  const lines = problems.map((one) => `${one.file}:${one.line}:${one.column}: ${one.message}`)
+  const lines = problems.map((problem) => `${problem.file}:${problem.line}:${problem.column}: ${problem.message}`)
   return (lines.length === 0 ? [message] : lines).join('\n')
 }
 
@@ -220,22 +221,22 @@ function RevisionList({ now }: Pick<StatusBody, 'now'>): JSX.Element | null {
         <span class="note">Return to one with windrose rollback --to ID.</span>
       </div>
       <ul class="problems">
-        {rollouts.map((one) => (
-          <li key={one.id}>
-            <b>{one.reason || 'No reason given'}</b>{' '}
-            <span class={one.aborted ? 'harm' : ''}>
-              {rolloutOutcome(one)}
-              {one.id === body?.head && ', in force'}
+        {rollouts.map((rollout) => (
+          <li key={rollout.id}>
+            <b>{rollout.reason || 'No reason given'}</b>{' '}
+            <span class={rollout.aborted ? 'harm' : ''}>
+              {rolloutOutcome(rollout)}
+              {rollout.id === body?.head && ', in force'}
             </span>
             <small>
-              {one.kind} <span class="mono">{one.id}</span>
-              {one.team !== undefined && ` of team ${one.team}`} by {one.author || 'unknown'},{' '}
-              {clock(one.startedAt, Date.parse(now))} UTC
+              {rollout.kind} <span class="mono">{rollout.id}</span>
+              {rollout.team !== undefined && ` of team ${rollout.team}`} by {rollout.author || 'unknown'},{' '}
+              {formatClock(rollout.startedAt, Date.parse(now))} UTC
             </small>
-            {one.plan !== '' && (
+            {rollout.plan !== '' && (
               <details>
                 <summary>Plan</summary>
-                <pre>{one.plan}</pre>
+                <pre>{rollout.plan}</pre>
               </details>
             )}
           </li>

@@ -9,8 +9,8 @@ test.each<[(boolean | null | string)[], string]>([
   [[true, true, false], 'c/ns1 is out of sync: endpoint health differs.'],
   [[true, 'new', false], 'b/ns1 and c/ns1 are out of sync: the configuration differs.'],
 ])('servers that answer alike (%j) are summed up as "%s"', (alike, heading) => {
-  const servers = alike.map((one, index) => {
-    const [answersAlike, revision] = typeof one === 'string' ? [false, one] : [one, 'old']
+  const servers = alike.map((reported, index) => {
+    const [answersAlike, revision] = typeof reported === 'string' ? [false, reported] : [reported, 'old']
     return { vantage: 'abc'[index], name: 'ns1', answersAlike, revision }
   })
   expect(fleetHeadline({ servers, agents: [], stores: [] } as unknown as StatusBody).heading).toBe(heading)

@@ -3,7 +3,7 @@ import type { StatusBody } from '@windrose/api'
 type Problem = StatusBody['problems'][number]
 
 /** A problem that gives the users of a service errors now. */
-export interface Harm extends Pick<Problem, 'kind' | 'subject'> {
+export interface UserHarm extends Pick<Problem, 'kind' | 'subject'> {
   readonly service: string
 }
 
@@ -25,7 +25,7 @@ export function severityOf({ kind, level, failedShare = 0 }: Pick<Problem, 'kind
 }
 
 /** The harms to services, the worst first. */
-export function listHarms(problems: readonly Problem[]): readonly Harm[] {
+export function listHarms(problems: readonly Problem[]): readonly UserHarm[] {
   return problems
     .filter(({ kind, level }) => level !== 'warn' && OF_SERVICES.includes(kind))
     .sort((a, b) => severityOf(b) - severityOf(a))

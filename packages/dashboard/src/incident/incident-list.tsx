@@ -1,5 +1,5 @@
 import type { IncidentBody } from '@windrose/api'
-import { clock } from '@windrose/messages'
+import { formatClock } from '@windrose/messages'
 import { formatList } from '@windrose/text'
 import type { JSX } from 'preact'
 import { useFirstRows } from '../common/first-rows.tsx'
@@ -17,8 +17,8 @@ export function IncidentList({ incidents }: { readonly incidents: readonly Incid
           return (
             <li key={id}>
               <a href={linkTo('incident', { id })}>
-                {site}, from {clock(downAt)}
-                {upAt !== null && !isEndUnknown && ` to ${clock(upAt)}`}:{' '}
+                {site}, from {formatClock(downAt)}
+                {upAt !== null && !isEndUnknown && ` to ${formatClock(upAt)}`}:{' '}
                 {formatList(services.map(({ service }) => service))}
               </a>
               {unserved.length > 0 && <small>Clients of {formatList(unserved)} had no healthy address.</small>}

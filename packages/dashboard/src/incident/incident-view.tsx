@@ -3,10 +3,10 @@ import type { ReportTable } from '@windrose/messages'
 import { reportSummary, reportTables } from '@windrose/messages'
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
-import { markOf, useResponse } from '../client/use-response.ts'
-import { Answer } from '../common/answer.tsx'
-import { Filter, matches } from '../common/filter.tsx'
+import { changeMarkOf, useResponse } from '../client/use-response.ts'
+import { Filter, matchesFilter } from '../common/filter.tsx'
 import { useFirstRows } from '../common/first-rows.tsx'
+import { MainMessage } from '../common/main-message.tsx'
 
 interface IncidentViewProps {
   readonly status: StatusBody
@@ -18,16 +18,16 @@ export function IncidentView({ status, asked }: IncidentViewProps): JSX.Element 
   const id = asked.get('id') || undefined
   const [filter, setFilter] = useState('')
   // Counts and the records of other servers arrive without an event, so the report is requested every ten seconds.
-  const mark = `${markOf(status)} ${status.now.slice(0, 18)}`
+  const mark = `${changeMarkOf(status)} ${status.now.slice(0, 18)}`
   const { body, error, isOld } = useResponse('GET /api/v1/incidents/{id}', id === undefined ? id : { id }, mark)
   if (body === undefined) {
     const lead = id === undefined ? 'Choose an incident in the timeline.' : (error ?? 'Loading …')
-    return <Answer isHurt={false} heading="Incident report" lead={lead} />
+    return <MainMessage isHurt={false} heading="Incident report" lead={lead} />
   }
   const { heading, effects, gaps } = reportSummary(body)
   return (
     <>
-      <Answer isHurt={false} isOld={isOld} heading={heading} lead={effects[0]!}>
+      <MainMessage isHurt={false} isOld={isOld} heading={heading} lead={effects[0]!}>
         {effects.slice(1).map((text) => (
           <p key={text} class="lead">
             {text}
@@ -40,7 +40,7 @@ export function IncidentView({ status, asked }: IncidentViewProps): JSX.Element 
             For the post-mortem: <span class="mono">windrose incident show {body.id} --markdown</span>
           </small>
         </div>
-      </Answer>
+      </MainMessage>
       <div class="wide stack" aria-busy={isOld}>
         {reportTables(body).map((table) => (
           <Part key={table.title} {...table} filter={filter} />
@@ -54,7 +54,7 @@ const SHOWN = 10
 
 function Part({ title, headings, rows, notes, filter }: ReportTable & { readonly filter: string }): JSX.Element {
   const [shown, more] = useFirstRows(
-    rows.filter((row) => matches(row, filter)),
+    rows.filter((row) => matchesFilter(row, filter)),
     SHOWN,
     'rows',
   )

@@ -1,8 +1,8 @@
 import type { ExplainedDecisionBody, PlaceBody, SiteBody } from '@windrose/api'
 import { equalEarth } from '@windrose/geo'
-import { sitesOf, stateOf } from '@windrose/messages'
+import { decidedSiteState, decidedSites } from '@windrose/messages'
 import type { JSX } from 'preact'
-import { PlainLand, SiteSpot, spotOf, WIDTH } from './world-map.tsx'
+import { PlainLand, SiteSpot, spotOf, WORLD_MAP_WIDTH } from './world-map.tsx'
 
 interface ClientMapProps {
   /** The location of the client in the databases, with coordinates. */
@@ -14,20 +14,20 @@ interface ClientMapProps {
 }
 
 /** A map with a client, its possible sites, and the sites that it gets. */
-export function ClientMap({ place, sites, decided, colours }: ClientMapProps): JSX.Element {
-  const answered = sitesOf(decided)
-  const [x, y] = equalEarth(place.latitude ?? 0, place.longitude ?? 0, WIDTH)
+export function ClientWorldMap({ place, sites, decided, colours }: ClientMapProps): JSX.Element {
+  const answered = decidedSites(decided)
+  const [x, y] = equalEarth(place.latitude ?? 0, place.longitude ?? 0, WORLD_MAP_WIDTH)
   const spots = sites.flatMap((site) => {
     const spot = spotOf(site)
-    const state = stateOf(decided, site.name)
+    const state = decidedSiteState(decided, site.name)
     return 'name' in spot ? { site, state, spot: { ...spot, name: `${site.name} ${state}`.trim() } } : []
   })
   const xs = [x, ...spots.map(({ spot }) => spot.x)]
   const ys = [y, ...spots.map(({ spot }) => spot.y)]
   const middle = (of: readonly number[]): number => (Math.min(...of) + Math.max(...of)) / 2
   const span = (of: readonly number[]): number => Math.max(...of) - Math.min(...of)
-  const width = Math.min(WIDTH, Math.max(200, span(xs) + 120, 2.4 * (span(ys) + 60)))
-  const left = Math.min(WIDTH - width, Math.max(0, middle(xs) - width / 2))
+  const width = Math.min(WORLD_MAP_WIDTH, Math.max(200, span(xs) + 120, 2.4 * (span(ys) + 60)))
+  const left = Math.min(WORLD_MAP_WIDTH - width, Math.max(0, middle(xs) - width / 2))
   return (
     <svg
       class="map"

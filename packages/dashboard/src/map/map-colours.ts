@@ -1,5 +1,5 @@
 import type { ClientsBody, StatusBody } from '@windrose/api'
-import { isDown, presentExtent } from '@windrose/messages'
+import { isSiteDown, presentExtent } from '@windrose/messages'
 import { formatList } from '@windrose/text'
 import { movedCountries } from './countries.ts'
 
@@ -12,8 +12,8 @@ export function findDeadSites(
 ): readonly string[] {
   if (clients === undefined) return []
   const down = new Set([
-    ...sites.filter(isDown).map(({ name }) => name),
-    ...incidents.filter((one) => presentExtent(one).down.includes(clients.service)).map(({ site }) => site),
+    ...sites.filter(isSiteDown).map(({ name }) => name),
+    ...incidents.filter((incident) => presentExtent(incident).down.includes(clients.service)).map(({ site }) => site),
   ])
   return sitesAt(clients, 'after').filter((site) => down.has(site))
 }

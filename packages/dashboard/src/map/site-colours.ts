@@ -15,7 +15,7 @@ export function colourSites(sites: readonly SiteBody[]): ReadonlyMap<string, str
   for (const site of sites) {
     const room = (colour: string): number =>
       Math.min(...coloured.flatMap((other) => (other.colour === colour ? distance(site, other.site) : [])))
-    const colour = COLOURS.reduce((best, one) => (room(one) > room(best) ? one : best))
+    const colour = COLOURS.reduce((best, candidate) => (room(candidate) > room(best) ? candidate : best))
     coloured.push({ site, colour })
   }
   return new Map(coloured.map(({ site, colour }) => [site.name, colour]))

@@ -1,6 +1,6 @@
 import type { ClientsBody, RegionBody, SiteBody } from '@windrose/api'
 import { countryCoordinates, equalEarth, regionShapes, WORLD_SHAPES, WORLD_WIDTH } from '@windrose/geo'
-import { isDown, nameCountry } from '@windrose/messages'
+import { isSiteDown, nameCountry } from '@windrose/messages'
 import { formatPercent } from '@windrose/text'
 import type { ComponentChildren, JSX } from 'preact'
 import { useId, useMemo } from 'preact/hooks'
@@ -32,12 +32,12 @@ interface Frame {
 }
 
 /** The width of the map, in its own units. */
-export const WIDTH = 960
+export const WORLD_MAP_WIDTH = 960
 /** The approximate width of the map on the page, as in the style sheet. */
 const pixels = (): number => (matchMedia('(max-width: 700px)').matches ? 366 : 760)
 /** Nobody lives north of 84 degrees or south of 57 degrees. */
-const TOP: number = equalEarth(84, 0, WIDTH)[1]
-const WORLD: Frame = { left: 0, top: TOP, width: WIDTH, height: equalEarth(-57, 0, WIDTH)[1] - TOP }
+const TOP: number = equalEarth(84, 0, WORLD_MAP_WIDTH)[1]
+const WORLD: Frame = { left: 0, top: TOP, width: WORLD_MAP_WIDTH, height: equalEarth(-57, 0, WORLD_MAP_WIDTH)[1] - TOP }
 /** The greatest distance between sites that are shown in one enlarged map. */
 const REACH = 90
 
@@ -47,7 +47,7 @@ const REACH = 90
  */
 export function WorldMap(props: WorldMapProps): JSX.Element {
   const spots = props.sites.flatMap(spotOf)
-  const crowd = findCrowd(spots, WIDTH / pixels(), REACH)
+  const crowd = findCrowd(spots, WORLD_MAP_WIDTH / pixels(), REACH)
   const whyGrey = props.clients && explainGrey(props.clients, props.moment)
   return (
     <>
@@ -78,9 +78,9 @@ interface SpotOfSite extends MapSpot {
 export function spotOf(site: SiteBody): SpotOfSite | readonly [] {
   const { name, latitude, longitude } = site
   if (latitude === null || longitude === null) return []
-  const [x, y] = equalEarth(latitude, longitude, WIDTH)
+  const [x, y] = equalEarth(latitude, longitude, WORLD_MAP_WIDTH)
   const { total, drained } = site.endpoints
-  const state = isDown(site) ? ' down' : total > 0 && drained === total ? ' drained' : ''
+  const state = isSiteDown(site) ? ' down' : total > 0 && drained === total ? ' drained' : ''
   return { site, name: `${name}${state}`, x, y, isUrgent: state !== '' }
 }
 
@@ -107,7 +107,7 @@ function MapPicture({ colours, clients, moment, only, dead, showsMoves, frame, s
   const small = Object.keys(clients?.countries ?? {}).filter((code) => !(code in WORLD_SHAPES))
   const { left, top, width, height } = frame
   const inside = spots.filter(({ x, y }) => x > left && x < left + width && y > top && y < top + height)
-  const stripe = (6 * (width / pixels()) * WORLD_WIDTH) / WIDTH
+  const stripe = (6 * (width / pixels()) * WORLD_WIDTH) / WORLD_MAP_WIDTH
   const sides = placeLabels(inside, width / pixels())
   return (
     <svg
@@ -122,7 +122,7 @@ function MapPicture({ colours, clients, moment, only, dead, showsMoves, frame, s
         <rect width={stripe / 3} height={stripe} />
       </pattern>
       <path class="sea" d={OUTLINE} />
-      <g transform={`scale(${WIDTH / WORLD_WIDTH})`}>
+      <g transform={`scale(${WORLD_MAP_WIDTH / WORLD_WIDTH})`}>
         {Object.entries(WORLD_SHAPES).map(([code, path]) => {
           const regions = clients?.countries[code]?.regions ?? []
           const title = <title>{describeCountry(code, clients)}</title>
@@ -140,7 +140,7 @@ function MapPicture({ colours, clients, moment, only, dead, showsMoves, frame, s
       {small.map((code) => {
         const point = countryCoordinates(code)
         if (point === undefined) return undefined
-        const [cx, cy] = equalEarth(point.latitude, point.longitude, WIDTH)
+        const [cx, cy] = equalEarth(point.latitude, point.longitude, WORLD_MAP_WIDTH)
         const { class: className, ...fill } = styleOf(code)
         return (
           <circle key={code} class={`tiny ${className}`} cx={cx} cy={cy} {...fill}>
@@ -154,7 +154,7 @@ function MapPicture({ colours, clients, moment, only, dead, showsMoves, frame, s
           key={spot.name}
           spot={spot}
           colour={colours.get(spot.site.name)}
-          isLost={isDown(spot.site)}
+          isLost={isSiteDown(spot.site)}
           side={sides.get(spot.name)}
         />
       ))}
@@ -167,7 +167,7 @@ export function PlainLand(): JSX.Element {
   return (
     <>
       <path class="sea" d={OUTLINE} />
-      <g transform={`scale(${WIDTH / WORLD_WIDTH})`}>
+      <g transform={`scale(${WORLD_MAP_WIDTH / WORLD_WIDTH})`}>
         <path class="none" d={Object.values(WORLD_SHAPES).join('')} />
       </g>
     </>
@@ -200,8 +200,8 @@ export function SiteSpot({ spot: { name, x, y }, colour, isLost, side }: SiteSpo
 /** The edge of the map: along 180 degrees east and back along 180 degrees west. */
 const OUTLINE: string = (() => {
   const latitudes = Array.from({ length: 48 }, (_, i) => -57 + i * 3)
-  const east = latitudes.map((latitude) => equalEarth(latitude, 180, WIDTH))
-  const west = latitudes.map((latitude) => equalEarth(latitude, -180, WIDTH)).reverse()
+  const east = latitudes.map((latitude) => equalEarth(latitude, 180, WORLD_MAP_WIDTH))
+  const west = latitudes.map((latitude) => equalEarth(latitude, -180, WORLD_MAP_WIDTH)).reverse()
   return `M${[...east, ...west].map(([x, y]) => `${x.toFixed(1)} ${y.toFixed(1)}`).join('L')}Z`
 })()
 

@@ -1,4 +1,4 @@
-import { groupServices, STATES } from './group-services.ts'
+import { groupServices, SERVICE_STATES } from './group-services.ts'
 
 /** Each service has two endpoints at fra and a healthy one at iad. `upAtFra` says how many of the two are up. */
 function rowsOf(upAtFra: readonly number[], problems = []): readonly string[] {
@@ -11,7 +11,7 @@ function rowsOf(upAtFra: readonly number[], problems = []): readonly string[] {
   }))
   const services = upAtFra.map((up, i) => ({ name: `s${i}`, policy: [], endpoints: { up: up + 1, total: 3 } }))
   return groupServices(listed, { services, problems, notes: [] }).map(({ state, members, endpoints, harm }) =>
-    `${STATES[state]}: ${members.map(({ service }) => service)} ${endpoints.up}/${endpoints.total} ${harm}`.trim(),
+    `${SERVICE_STATES[state]}: ${members.map(({ service }) => service)} ${endpoints.up}/${endpoints.total} ${harm}`.trim(),
   )
 }
 
@@ -37,7 +37,7 @@ test('a service that answers with a failing address is not listed as healthy', (
     problems: [],
     notes,
   })
-  expect(STATES[state]).toBe('Users may get errors')
+  expect(SERVICE_STATES[state]).toBe('Users may get errors')
 })
 
 test('a service whose requests fail comes first, although all its endpoints are up', () => {

@@ -1,12 +1,12 @@
 import type { ServicesBody, StatusBody } from '@windrose/api'
 import { countAlive, failingNotes, shownCounts } from '@windrose/messages'
-import { type Harm, listHarms } from '../incident/harms.ts'
+import { listHarms, type UserHarm } from '../incident/harms.ts'
 
 type Listed = ServicesBody['services'][number]
 
 /** How a service is served now. */
-export interface Situation {
-  /** An index into `STATES`. */
+export interface ServiceState {
+  /** An index into `SERVICE_STATES`. */
   readonly state: number
   /** The sites with an endpoint in service, and the others. */
   readonly serving: readonly string[]
@@ -18,13 +18,13 @@ export interface Situation {
 }
 
 /** Services in the same situation, with the sums of their endpoints. */
-export interface ServiceGroup extends Situation {
+export interface ServiceGroup extends ServiceState {
   readonly members: Listed[]
   readonly endpoints: Record<'up' | 'passive' | 'down' | 'total', number>
 }
 
 /** The states of a service, the worst first. */
-export const STATES = [
+export const SERVICE_STATES = [
   'Users may get errors',
   'A site is out of service',
   'Some endpoints are not up',
@@ -47,15 +47,15 @@ export function groupServices(
   )
   const harms = listHarms(problems)
   const groups = new Map<string, ServiceGroup>()
-  for (const one of listed) {
+  for (const entry of listed) {
     // After a reload, the list may be older than the status.
-    const service = known.get(one.service)
+    const service = known.get(entry.service)
     if (service === undefined) continue
-    const situation = situationOf(one, service, harms, failing.get(one.service))
-    const key = listed.length <= FEW_SERVICES ? one.service : JSON.stringify(situation)
+    const situation = situationOf(entry, service, harms, failing.get(entry.service))
+    const key = listed.length <= FEW_SERVICES ? entry.service : JSON.stringify(situation)
     const group = groups.get(key) ?? { ...situation, members: [], endpoints: { up: 0, passive: 0, down: 0, total: 0 } }
     groups.set(key, group)
-    group.members.push(one)
+    group.members.push(entry)
     for (const count of ['up', 'passive', 'down', 'total'] as const)
       group.endpoints[count] += shownCounts(service.endpoints)[count] ?? 0
   }
@@ -66,11 +66,11 @@ export function groupServices(
 function situationOf(
   { sites }: Listed,
   { name, policy, endpoints }: StatusBody['services'][number],
-  harms: readonly Harm[],
+  harms: readonly UserHarm[],
   noted: string | undefined,
-): Situation {
+): ServiceState {
   const serving = sites.flatMap(({ site, up, isAvoided }) => (up > 0 && !isAvoided ? site : []))
-  const missing = sites.flatMap((one) => (countAlive(one) > 0 && !one.isAvoided ? [] : one.site))
+  const missing = sites.flatMap((pool) => (countAlive(pool) > 0 && !pool.isAvoided ? [] : pool.site))
   const own = harms.filter(({ service }) => service === name)
   const unserved = own.flatMap(({ kind, subject }) => (kind === 'service_unhealthy' ? subject : []))
   let harm = ''

@@ -3,9 +3,9 @@ import { connectedClientsIn, stagesOf, statusHeadline } from '@windrose/messages
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import { AvailabilityList } from '../availability/availability-list.tsx'
-import { markOf, progressOf, useResponse } from '../client/use-response.ts'
-import { Answer } from '../common/answer.tsx'
-import { FAMILIES, type ShownFamily, Switch } from '../common/switch.tsx'
+import { changeMarkOf, progressOf, useResponse } from '../client/use-response.ts'
+import { MainMessage } from '../common/main-message.tsx'
+import { FAMILY_WORDS, type ShownFamily, Switch } from '../common/switch.tsx'
 import { OverrideList } from '../drain/override-list.tsx'
 import { fleetHeadline } from '../fleet/headline.ts'
 import { movedCountries } from '../map/countries.ts'
@@ -19,20 +19,20 @@ import { ChangeList } from '../timeline/change-list.tsx'
 import { listChanges } from '../timeline/changes.ts'
 import { foldChanges } from '../timeline/fold-changes.ts'
 import { limitEvents } from '../timeline/limit-events.ts'
-import { Outage } from './outage.tsx'
+import { OutagePanel } from './outage.tsx'
 import { ProblemList } from './problem-list.tsx'
 import { Redundancy } from './redundancy.tsx'
 import { ServiceTable } from './service-table.tsx'
 
 /** Shows whether users are affected, how DNS reacted, and where clients go. */
 export function NowView({ status }: { readonly status: StatusBody }): JSX.Element {
-  if (status.sites.length === 0) return <Answer {...statusHeadline(status)} />
+  if (status.sites.length === 0) return <MainMessage {...statusHeadline(status)} />
   if (status.team === undefined || status.services.length > 0) return <Sites status={status} />
   // A team that has only records has no map and no sites, but it may have problems.
   return (
-    <Answer {...statusHeadline(status)}>
+    <MainMessage {...statusHeadline(status)}>
       <ProblemList status={status} />
-    </Answer>
+    </MainMessage>
   )
 }
 
@@ -42,7 +42,7 @@ function Sites({ status }: { readonly status: StatusBody }): JSX.Element {
   const [moment, setMoment] = useState<keyof typeof MOMENTS>('after')
   const [type, setType] = useState<ShownFamily>('A')
   const [only, setOnly] = useState<string>()
-  const mark = markOf(status)
+  const mark = changeMarkOf(status)
   // Without a choice, the server takes the service with most endpoints, of any team.
   const [largest] = [...services].sort((a, b) => b.endpoints.total - a.endpoints.total)
   const service = chosen ?? largest?.name
@@ -57,7 +57,7 @@ function Sites({ status }: { readonly status: StatusBody }): JSX.Element {
     error,
     isOld,
   } = useResponse('GET /api/v1/clients', query, `${mark} ${status.now.slice(0, 18)}`)
-  const downSince = new Map(incidents.map((one) => [one.site, Date.parse(stagesOf(one).at(-1)!.at)]))
+  const downSince = new Map(incidents.map((incident) => [incident.site, Date.parse(stagesOf(incident).at(-1)!.at)]))
   const colours = colourSites(sites)
   const fleet = fleetHeadline(status)
   const hasMoved = movedCountries(clients).length > 0
@@ -69,10 +69,10 @@ function Sites({ status }: { readonly status: StatusBody }): JSX.Element {
   const staying = connectedClientsIn(status)
   return (
     <>
-      <Answer {...headline}>
+      <MainMessage {...headline}>
         {staying && <p class="staying">{staying}</p>}
-        {(headline.isHurt || incidents.length > 0) && <Outage status={status} />}
-      </Answer>
+        {(headline.isHurt || incidents.length > 0) && <OutagePanel status={status} />}
+      </MainMessage>
       <div class="wide cols">
         {hasProblems && (
           <section class="across">
@@ -92,7 +92,7 @@ function Sites({ status }: { readonly status: StatusBody }): JSX.Element {
                 {hasMoved && (
                   <Switch legend="What the map shows" choices={MOMENTS} value={moment} onChoice={setMoment} />
                 )}
-                <Switch legend="Clients" choices={FAMILIES} value={type} onChoice={setType} />
+                <Switch legend="Clients" choices={FAMILY_WORDS} value={type} onChoice={setType} />
               </span>
             </div>
             <WorldMap {...{ sites, colours, clients, only, dead }} moment={shownMoment} />

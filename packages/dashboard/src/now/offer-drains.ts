@@ -1,5 +1,5 @@
 import type { IncidentBody, StatusBody } from '@windrose/api'
-import { isLost, presentExtent, titlesOf } from '@windrose/messages'
+import { isSiteLostIn, presentExtent, titlesOf } from '@windrose/messages'
 
 /** A button below an incident. */
 interface DrainOffer {
@@ -24,9 +24,9 @@ export function offerDrains(
   if (overridden.has(`site:${site}`)) return []
   const title = titlesOf(status.sites)(site)
   const { down, partial, flapping = [] } = presentExtent(incident)
-  const spared = new Set(status.drainObstacles?.flatMap((one) => (one.site === site ? one.service : [])))
+  const spared = new Set(status.drainObstacles?.flatMap((obstacle) => (obstacle.site === site ? obstacle.service : [])))
   const services = [...down, ...partial, ...flapping].filter((service) => !spared.has(service))
-  if (isLost(incident, status) && mayOverride(`site:${site}`)) {
+  if (isSiteLostIn(incident, status) && mayOverride(`site:${site}`)) {
     if (spared.size > 0) return []
     return [{ target: `site:${site}`, title: `Drain all services at ${title}`, service: services[0] }]
   }

@@ -1,5 +1,5 @@
 import type { IncidentBody, StatusBody } from '@windrose/api'
-import { hourMinute, isLost, strandedBy, titlesOf, worstIncidentsFirst } from '@windrose/messages'
+import { formatHourMinute, isSiteLostIn, strandedBy, titlesOf, worstIncidentsFirst } from '@windrose/messages'
 import type { JSX } from 'preact'
 import { scaleTime } from '../common/time-scale.ts'
 import { OverrideButton } from '../drain/override-dialog.tsx'
@@ -13,7 +13,7 @@ import { userImpact } from './user-impact.ts'
 const SHOWN = 3
 
 /** What to do about the worst harm, and how the worst incidents have affected users. */
-export function Outage({ status }: { readonly status: StatusBody }): JSX.Element {
+export function OutagePanel({ status }: { readonly status: StatusBody }): JSX.Element {
   const incidents = worstIncidentsFirst(status.incidents, status).slice(0, SHOWN)
   return (
     <>
@@ -39,8 +39,9 @@ function Remedies({ incidents, status }: IncidentsProps): JSX.Element | null {
   const titleOf = titlesOf(status.sites)
   // A lost site without a button can still be drained for the sake of its other services, after a look at the preview.
   const undrained = incidents.filter(
-    (one) =>
-      isLost(one, status) && ![...offers, ...status.overrides].some(({ target }) => target === `site:${one.site}`),
+    (incident) =>
+      isSiteLostIn(incident, status) &&
+      ![...offers, ...status.overrides].some(({ target }) => target === `site:${incident.site}`),
   )
   const harmed = stranded ?? listHarms(status.problems)[0]
   if (harmed === undefined && incidents.length === 0) return null
@@ -121,7 +122,7 @@ function ImpactChart({ incidents, status }: IncidentsProps): JSX.Element {
         <span class="track">
           {scale.ticks.map((tick) => (
             <span key={tick} style={{ '--a': scale.at(tick) }}>
-              {hourMinute(tick, scale.stepMs)}
+              {formatHourMinute(tick, scale.stepMs)}
             </span>
           ))}
           <span style={{ '--a': '100%' }}>now</span>

@@ -1,5 +1,5 @@
 import type { StatusBody } from '@windrose/api'
-import { remedyOf } from '@windrose/api'
+import { problemRemedy } from '@windrose/api'
 import { shownNotes } from '@windrose/messages'
 import { severityOf } from '../incident/harms.ts'
 
@@ -26,7 +26,7 @@ export function listProblemLines(status: Facts): readonly ProblemLine[] {
     return { ...lineOf(cause), remedy: SITE_LOST, consequences, severity: consequences[0]?.severity ?? 0 }
   })
   const caused = new Set(causes.flatMap(({ consequences }) => consequences))
-  const lines: ProblemLine[] = [...causes, ...problems.filter((one) => !caused.has(one))].sort(bySeverity)
+  const lines: ProblemLine[] = [...causes, ...problems.filter((line) => !caused.has(line))].sort(bySeverity)
   const { lastError } = status.config
   if (lastError !== undefined) {
     const message = `the last reload failed: ${lastError.message}`
@@ -59,7 +59,7 @@ function lineOf({
     message,
     kind,
     since,
-    remedy: remedyOf(kind),
+    remedy: problemRemedy(kind),
     service: about?.services?.length === 1 ? about.services[0] : undefined,
     severity: severityOf({ kind, level, failedShare }),
   }

@@ -1,5 +1,5 @@
 import type { StatusBody } from '@windrose/api'
-import { clock } from '@windrose/messages'
+import { formatClock } from '@windrose/messages'
 import { formatCount } from '@windrose/text'
 import type { JSX } from 'preact'
 import { useFirstRows } from '../common/first-rows.tsx'
@@ -30,7 +30,7 @@ function Lines({ lines, now }: { readonly lines: readonly ProblemLine[]; readonl
                   {remedy} {service && <a href={linkTo('service', { name: service })}>Open {service}</a>}
                 </p>
                 <small>
-                  <span class="mono">{kind}</span> {since && `since ${clock(since, now)}`}
+                  <span class="mono">{kind}</span> {since && `since ${formatClock(since, now)}`}
                 </small>
                 {consequences && <Lines lines={consequences} now={now} />}
               </div>

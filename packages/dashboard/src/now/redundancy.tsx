@@ -1,5 +1,5 @@
 import type { StatusBody } from '@windrose/api'
-import { listLosses, nextLosses } from '@windrose/messages'
+import { formatLosses, nextLosses } from '@windrose/messages'
 import { formatList } from '@windrose/text'
 import type { JSX } from 'preact'
 
@@ -22,7 +22,7 @@ export function Redundancy({ status }: { readonly status: StatusBody }): JSX.Ele
         <ul class="problems">
           {[...impacts].map(([why, lost]) => (
             <li key={why}>
-              If you lose <b>{listLosses(lost.map(({ of }) => of))}</b>
+              If you lose <b>{formatLosses(lost.map(({ of }) => of))}</b>
               <small>{why}</small>
             </li>
           ))}

@@ -1,5 +1,5 @@
 import type { StatusBody } from '@windrose/api'
-import { countAlive, passiveWords } from '@windrose/messages'
+import { countAlive, formatPassiveCount } from '@windrose/messages'
 import { formatCount, formatList, formatNumber } from '@windrose/text'
 import type { JSX } from 'preact'
 import { useResponse } from '../client/use-response.ts'
@@ -9,7 +9,7 @@ import { markAvoided } from '../service/avoided-sites.ts'
 import { describeRest } from '../service/headline.ts'
 import { describeRate } from '../service/hour-chart.tsx'
 import { Chip } from '../sites/site-table.tsx'
-import { FEW_SERVICES, groupServices, type ServiceGroup, type Situation, STATES } from './group-services.ts'
+import { FEW_SERVICES, groupServices, SERVICE_STATES, type ServiceGroup, type ServiceState } from './group-services.ts'
 
 interface ServiceTableProps {
   readonly status: StatusBody
@@ -33,7 +33,8 @@ export function ServiceTable({ status, mark, colours }: ServiceTableProps): JSX.
   )
   const groups = groupServices(markAvoided(body?.services ?? [], status), status)
   const [shown, more] = useFirstRows(groups, Math.max(SHOWN, groups.filter(({ harm }) => harm !== '').length), 'rows')
-  const countIn = (state: number): number => groups.flatMap((one) => (one.state === state ? one.members : [])).length
+  const countIn = (state: number): number =>
+    groups.flatMap((group) => (group.state === state ? group.members : [])).length
   return (
     <section aria-busy={isOld}>
       <h2>Services</h2>
@@ -56,7 +57,7 @@ export function ServiceTable({ status, mark, colours }: ServiceTableProps): JSX.
             listed.size > FEW_SERVICES && group.state !== shown[i - 1]?.state && (
               <tr key={group.state} class="group">
                 <th colSpan={4}>
-                  {STATES[group.state]}: {formatCount(countIn(group.state), 'service')}
+                  {SERVICE_STATES[group.state]}: {formatCount(countIn(group.state), 'service')}
                 </th>
               </tr>
             ),
@@ -103,7 +104,7 @@ function GroupRow({ members, endpoints, ...situation }: ServiceGroup & Coloured)
       </td>
       <td class={endpoints.down > 0 ? 'n harm' : 'n'} data-label="Endpoints up">
         {formatNumber(endpoints.up)} of {formatNumber(endpoints.total)}
-        {passiveWords(endpoints)}
+        {formatPassiveCount(endpoints)}
       </td>
     </tr>
   )
@@ -112,7 +113,7 @@ function GroupRow({ members, endpoints, ...situation }: ServiceGroup & Coloured)
 /** With more sites than this, their number is shown instead of their names. */
 const MAX = 6
 
-function Serving({ serving, missing, isInOrder, harm, colours }: Situation & Coloured): JSX.Element {
+function Serving({ serving, missing, isInOrder, harm, colours }: ServiceState & Coloured): JSX.Element {
   const [first, ...later] = isInOrder ? serving : []
   const shown = first === undefined ? serving : [first]
   return (

@@ -1,8 +1,8 @@
 import type { IncidentBody, StatusBody } from '@windrose/api'
 import {
-  clock,
   departuresOf,
   errorsOf,
+  formatClock,
   largestMove,
   outagesOf,
   strandedBy,
@@ -49,7 +49,7 @@ export function userImpact(
   const titleOf = titlesOf(sites)
   const ongoing = (from: number): string => `Ongoing for ${formatRoughDuration(now - from)}.`
   const full = [...new Set(incident.full.map(({ site }) => site))].map((site): UserImpact => {
-    const periods = incident.full.filter((one) => one.site === site)
+    const periods = incident.full.filter((full) => full.site === site)
     const bars = periods.map(({ since, until }) => {
       return { from: Date.parse(since), to: until === null ? now : Date.parse(until), kind: 'mild' as const }
     })
@@ -76,7 +76,7 @@ export function userImpact(
     (waiting > 0 && outagesOf(incident).at(-1)?.to === Infinity) ||
     (stranded.length > 0 && incident.errors === undefined)
   const isOngoing = latest !== undefined && (latest.to === now || isProlonged)
-  const ended = latest === undefined ? 'None:' : `Ended for new connections by ${clock(latest.to, now)}.`
+  const ended = latest === undefined ? 'None:' : `Ended for new connections by ${formatClock(latest.to, now)}.`
   const last = departuresOf(incident).at(-1)
   const left = last === undefined ? down : Date.parse(last.at)
   const hasStayed = incident.services.every(({ leftAt }) => leftAt === null)
@@ -89,7 +89,7 @@ export function userImpact(
     ({ from, to }): UserImpact => ({
       name: 'Rerouted',
       bars: moves,
-      verdict: to === now ? ongoing(from) : `Ended at ${clock(to, now)}.`,
+      verdict: to === now ? ongoing(from) : `Ended at ${formatClock(to, now)}.`,
       detail: to === now ? part : '',
     }),
   )
@@ -111,7 +111,7 @@ export function userImpact(
             { from: failed, to: left, kind: 'waits' },
             { from: left, to: cachedUntil, kind: 'cached' },
           ],
-          verdict: `${last === undefined ? 'First' : 'Last'} failover at ${clock(left, now)},`,
+          verdict: `${last === undefined ? 'First' : 'Last'} failover at ${formatClock(left, now)},`,
           detail:
             waiting > 0
               ? `${waiting} of ${alive.length} servers pending`

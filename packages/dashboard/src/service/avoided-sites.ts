@@ -9,12 +9,14 @@ export function markAvoided<One extends Listed>(
 ): readonly One[] {
   const avoided = new Set(
     incidents.flatMap(({ site, services }) =>
-      services.flatMap((one) => (one.isFlapping ? `${one.service}/${site}` : [])),
+      services.flatMap((hurt) => (hurt.isFlapping ? `${hurt.service}/${site}` : [])),
     ),
   )
   for (const { service, site, kind } of drainObstacles) if (kind === 'serving') avoided.delete(`${service}/${site}`)
-  return listed.map((one) => ({
-    ...one,
-    sites: one.sites.map((pool) => (avoided.has(`${one.service}/${pool.site}`) ? { ...pool, isAvoided: true } : pool)),
+  return listed.map((entry) => ({
+    ...entry,
+    sites: entry.sites.map((pool) =>
+      avoided.has(`${entry.service}/${pool.site}`) ? { ...pool, isAvoided: true } : pool,
+    ),
   }))
 }

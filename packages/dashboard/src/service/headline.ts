@@ -28,7 +28,7 @@ export function serviceHeadline(
       : `${formatCount(down, 'endpoint')} at ${formatList(places)} ${down === 1 ? 'is' : 'are'} down.`,
     ...(passive === 0 ? [] : [`${formatCount(passive, 'endpoint')} ${passive === 1 ? 'is' : 'are'} passive.`]),
     ...[...problems, ...notes]
-      .filter((one) => one.service === service && ['pool_unreliable', 'clients_shared'].includes(one.kind))
+      .filter((note) => note.service === service && ['pool_unreliable', 'clients_shared'].includes(note.kind))
       .slice(0, 1)
       .map(({ message }) => `${message[0]!.toUpperCase()}${message.slice(1)}.`),
     ...degraded.slice(0, 2).map(({ site, target, reason }) => `${titleOf(site)} ${target} is degraded (${reason}).`),

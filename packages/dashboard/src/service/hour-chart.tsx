@@ -1,4 +1,4 @@
-import { hourMinute } from '@windrose/messages'
+import { formatHourMinute } from '@windrose/messages'
 import { formatCount } from '@windrose/text'
 import type { JSX } from 'preact'
 import { Chip } from '../sites/site-table.tsx'
@@ -20,7 +20,7 @@ interface HourChartProps {
   /** The text that replaces a chart without data. */
   readonly empty: string
   readonly lines: readonly ChartLine[]
-  readonly print: (value: number) => string
+  readonly format: (value: number) => string
   /** The axis goes at least this high, so that noise does not fill the chart. */
   readonly least?: number
   /** The server's time, in epoch milliseconds. */
@@ -35,7 +35,7 @@ const LOWEST = HEIGHT - LABEL_HEIGHT / 2
 const LABELS = 6
 
 /** Lines over the last hour, each with its name and present value at the end. */
-export function HourChart({ title, note, empty, lines: all, print, least = 0, now }: HourChartProps): JSX.Element {
+export function HourChart({ title, note, empty, lines: all, format, least = 0, now }: HourChartProps): JSX.Element {
   const lines = all
     .filter(({ values }) => values.some((value) => value !== null))
     .map((line) => ({ ...line, last: line.values.at(-1) ?? null }))
@@ -55,12 +55,12 @@ export function HourChart({ title, note, empty, lines: all, print, least = 0, no
         <p>{empty}</p>
       ) : (
         <div class="rates">
-          <small>{print(max)}</small>
+          <small>{format(max)}</small>
           <svg
             viewBox={`0 0 ${MINUTES - 1} 100`}
             preserveAspectRatio="none"
             role="img"
-            aria-label={`At most ${print(peak)} in the last hour`}
+            aria-label={`At most ${format(peak)} in the last hour`}
           >
             <path class="limit" d={`M0 0H${MINUTES - 1}`} />
             {lines.map(({ name, colour, values }) => (
@@ -71,13 +71,13 @@ export function HourChart({ title, note, empty, lines: all, print, least = 0, no
             {named.map(({ name, colour, last }, i) => (
               <li key={name} style={{ top: `${places[i]! - i * LABEL_HEIGHT}px` }}>
                 <Chip colour={colour} />
-                {name} {last === null ? 'no data' : print(last)}
+                {name} {last === null ? 'no data' : format(last)}
               </li>
             ))}
           </ul>
           <p class="head faint" aria-hidden="true">
             {[MINUTES, MINUTES / 2, 0].map((minutes) => (
-              <span key={minutes}>{hourMinute(now - minutes * 60_000, 60_000)}</span>
+              <span key={minutes}>{formatHourMinute(now - minutes * 60_000, 60_000)}</span>
             ))}
           </p>
         </div>

@@ -16,7 +16,7 @@ interface ServiceChartsProps {
 export function ServiceCharts({ body: { service, sites }, colours, mark, now }: ServiceChartsProps): JSX.Element {
   const { body: minutes, error } = useResponse('GET /api/v1/availability/minutes', { service }, mark)
   const bySite = (key: 'latencyMs' | 'answersPerSecond'): readonly ChartLine[] =>
-    sites.map((one) => ({ name: one.site, colour: colours.get(one.site), values: one[key] ?? [] }))
+    sites.map((pool) => ({ name: pool.site, colour: colours.get(pool.site), values: pool[key] ?? [] }))
   const none = (what: string): string =>
     sites[0]?.answersPerSecond.length === 0 ? 'Data appears after the first minute.' : `No ${what} in the last hour.`
   const shares = minutes?.failedShares ?? []
@@ -27,7 +27,7 @@ export function ServiceCharts({ body: { service, sites }, colours, mark, now }: 
         note="New connections, estimated from probes"
         empty={error ?? (minutes ? none('probe results') : 'Loading …')}
         lines={[{ name: '', colour: shares.some(Boolean) ? 'var(--harm-fill)' : 'var(--good)', values: shares }]}
-        print={formatPercent}
+        format={formatPercent}
         least={0.1}
         now={now}
       />
@@ -36,7 +36,7 @@ export function ServiceCharts({ body: { service, sites }, colours, mark, now }: 
         note="Mean of the endpoints that are up"
         empty={none('successful probes')}
         lines={bySite('latencyMs')}
-        print={(ms) => `${describeRate(ms)} ms`}
+        format={(ms) => `${describeRate(ms)} ms`}
         least={10}
         now={now}
       />
@@ -45,7 +45,7 @@ export function ServiceCharts({ body: { service, sites }, colours, mark, now }: 
         note="This server"
         empty={none('answers')}
         lines={bySite('answersPerSecond').filter(({ values }) => values.some(Boolean))}
-        print={describeRate}
+        format={describeRate}
         now={now}
       />
     </>

@@ -1,11 +1,11 @@
 import type { ServiceBody, StatusBody } from '@windrose/api'
-import { clock, countAlive, shownVerdict, titlesOf } from '@windrose/messages'
+import { countAlive, formatClock, shownVerdict, titlesOf } from '@windrose/messages'
 import { formatCount, formatList, formatNumber, parseOverrideTarget, poolOfId } from '@windrose/text'
 import type { JSX } from 'preact'
 import { ServiceAvailability } from '../availability/service-availability.tsx'
-import { markOf, useResponse } from '../client/use-response.ts'
-import { Answer } from '../common/answer.tsx'
+import { changeMarkOf, useResponse } from '../client/use-response.ts'
 import { worstFirst } from '../common/first-rows.tsx'
+import { MainMessage } from '../common/main-message.tsx'
 import { OverrideButton } from '../drain/override-dialog.tsx'
 import { OverrideList } from '../drain/override-list.tsx'
 import { type Rights, useRights } from '../drain/rights.ts'
@@ -27,7 +27,7 @@ export function ServiceView({ status, asked }: ServiceViewProps): JSX.Element {
   const name = asked.get('name') ?? status.services[0]?.name ?? ''
   // The server records results every 15 s.
   const tick = String(Math.floor(Date.parse(status.now) / 15_000))
-  const mark = `${markOf(status)} ${tick}`
+  const mark = `${changeMarkOf(status)} ${tick}`
   const endpoint = asked.get('endpoint')
   const { body, error, isOld } = useResponse(
     'GET /api/v1/services/{service}',
@@ -38,7 +38,7 @@ export function ServiceView({ status, asked }: ServiceViewProps): JSX.Element {
     body === undefined
       ? { heading: `Service ${name}`, lead: error ?? 'Loading …' }
       : serviceHeadline(markAvoided([body], status)[0]!, titlesOf(status.sites), status.problems, status.notes)
-  const counts = status.services.find((one) => one.name === name)?.endpoints
+  const counts = status.services.find((service) => service.name === name)?.endpoints
   const { mayOverride } = useRights(status)
   const colours = colourSites(status.sites)
   // The service `web/fra` has the endpoints of that pool.
@@ -48,9 +48,13 @@ export function ServiceView({ status, asked }: ServiceViewProps): JSX.Element {
   )
   return (
     <>
-      <Answer isHurt={listHarms(status.problems).some(({ service }) => service === name)} isOld={isOld} {...headline}>
+      <MainMessage
+        isHurt={listHarms(status.problems).some(({ service }) => service === name)}
+        isOld={isOld}
+        {...headline}
+      >
         {own.length > 0 && <OverrideList status={status} overrides={own} />}
-      </Answer>
+      </MainMessage>
       {body !== undefined && (
         <div class="wide stack" aria-busy={isOld}>
           <Endpoints
@@ -80,7 +84,7 @@ interface EndpointsProps extends Pick<Rights, 'mayOverride'> {
 }
 
 function Endpoints({ body, colours, notUp, mayOverride }: EndpointsProps): JSX.Element {
-  const endpoints = body.endpoints.map((one) => ({ ...one, verdict: shownVerdict(one) }))
+  const endpoints = body.endpoints.map((endpoint) => ({ ...endpoint, verdict: shownVerdict(endpoint) }))
   const vantages = [...new Set(body.endpoints.flatMap(({ seen }) => seen.map(({ vantage }) => vantage)))].sort()
   return (
     <section>
@@ -146,11 +150,11 @@ function EndpointRow({ endpoint, vantages, colour, mayOverride }: EndpointRowPro
       </td>
       <td>
         <span class={verdict === 'down' ? 'harm' : ''}>{[verdict, ...flags].join(', ')}</span>
-        {since !== null && <small>since {clock(since)}</small>}
+        {since !== null && <small>since {formatClock(since)}</small>}
       </td>
       {vantages.map((vantage) => (
         <td key={vantage} data-label={vantage}>
-          <VantageCell seen={seen.filter((one) => one.vantage === vantage)} />
+          <VantageCell seen={seen.filter((result) => result.vantage === vantage)} />
         </td>
       ))}
       <td class="n">
@@ -246,7 +250,7 @@ const STEP = 5
 function Beats({ beats }: { readonly beats: string }): JSX.Element {
   const first = MAX - beats.length
   const draw = (letter: string, height: number): string =>
-    [...beats].map((one, i) => (one === letter ? `M${(first + i) * STEP} 22v-${height}h4v${height}z` : '')).join('')
+    [...beats].map((beat, i) => (beat === letter ? `M${(first + i) * STEP} 22v-${height}h4v${height}z` : '')).join('')
   return (
     <svg class="beats" viewBox={`0 0 ${MAX * STEP} 22`} preserveAspectRatio="none" aria-hidden="true">
       <path class="unknown" d={Array.from({ length: MAX }, (_, i) => `M${i * STEP} 22v-1h4v1z`).join('')} />

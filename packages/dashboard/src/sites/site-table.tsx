@@ -1,12 +1,12 @@
 import type { SiteBody, StatusBody } from '@windrose/api'
-import { isDown, passiveWords, shownCounts } from '@windrose/messages'
+import { formatPassiveCount, isSiteDown, shownCounts } from '@windrose/messages'
 import { formatCount, formatNumber, formatPercent, formatRoughDuration, formatWholePercent } from '@windrose/text'
 import type { JSX } from 'preact'
-import { markOf, useResponse } from '../client/use-response.ts'
+import { changeMarkOf, useResponse } from '../client/use-response.ts'
 import { useFirstRows } from '../common/first-rows.tsx'
 import { MANY_SITES, orderSites } from '../map/order-sites.ts'
 import { linkTo } from '../route.ts'
-import { type SiteShares, siteShares } from './site-shares.ts'
+import { siteShares, type TrafficShares } from './site-shares.ts'
 
 interface SiteTableProps {
   readonly status: StatusBody
@@ -21,7 +21,7 @@ export function SiteTable({ status, colours, downSince, onPoint }: SiteTableProp
   const { body, error, isOld } = useResponse(
     'GET /api/v1/traffic',
     { limit: 1 },
-    `${markOf(status)} ${status.now.slice(0, 18)}`,
+    `${changeMarkOf(status)} ${status.now.slice(0, 18)}`,
   )
   const failedAt = Math.min(...status.incidents.map(({ firstFailureAt }) => Date.parse(firstFailureAt)))
   const shares = body && { now: siteShares(body.series), before: siteShares(body.series, failedAt) }
@@ -48,7 +48,7 @@ export function SiteTable({ status, colours, downSince, onPoint }: SiteTableProp
           {shown.map((site) => (
             <tr key={site.name} onPointerEnter={() => onPoint(site.name)}>
               <td>
-                <Chip colour={isDown(site) ? undefined : colours.get(site.name)} />
+                <Chip colour={isSiteDown(site) ? undefined : colours.get(site.name)} />
                 <a class="row" href={linkTo('drain', { site: site.name })}>
                   {site.name}
                 </a>
@@ -95,7 +95,7 @@ function describeUse({ load }: SiteBody): string {
 
 function SiteState({ site, status, since }: SiteStateProps): JSX.Element {
   const { total, up, down, flapping, drained } = shownCounts(site.endpoints)
-  if (isDown(site)) {
+  if (isSiteDown(site)) {
     return (
       <small class="harm whole">
         down{since === undefined ? '' : ` for ${formatRoughDuration(Date.parse(status.now) - since)}`}
@@ -106,7 +106,7 @@ function SiteState({ site, status, since }: SiteStateProps): JSX.Element {
   if (up === total) return <small>{formatCount(total, 'endpoint')} up</small>
   return (
     <small class={down > 0 ? 'harm' : ''}>
-      {up} of {total} up{passiveWords(site.endpoints)}
+      {up} of {total} up{formatPassiveCount(site.endpoints)}
       {flapping > 0 && `, ${flapping} flapping`}
     </small>
   )
@@ -114,7 +114,7 @@ function SiteState({ site, status, since }: SiteStateProps): JSX.Element {
 
 interface ShareCellProps {
   /** `before` is from before the present outage. */
-  readonly shares: Record<'before' | 'now', SiteShares> | undefined
+  readonly shares: Record<'before' | 'now', TrafficShares> | undefined
   readonly site: string
 }
 
@@ -150,7 +150,10 @@ export function LoadBar({
   const isOver = value > limit
   // In a preview, and when the load does not move.
   const isFull = isOver && (excess > 0 || before !== undefined)
-  const bar = (one: number): { '--v': string; '--c': string } => ({ '--v': String(one / limit), '--c': colour ?? '' })
+  const bar = (value: number): { '--v': string; '--c': string } => ({
+    '--v': String(value / limit),
+    '--c': colour ?? '',
+  })
   return (
     <>
       {before != null && <i class="load was" style={bar(before)} />}

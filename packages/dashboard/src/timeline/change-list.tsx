@@ -1,8 +1,8 @@
-import { clock } from '@windrose/messages'
+import { formatClock } from '@windrose/messages'
 import { formatCount, formatList } from '@windrose/text'
 import type { JSX } from 'preact'
 import { useFirstRows } from '../common/first-rows.tsx'
-import type { Change } from './changes.ts'
+import type { TimelineEvent } from './changes.ts'
 import type { FoldedChange } from './fold-changes.ts'
 
 const SHOWN = 20
@@ -19,24 +19,24 @@ export function ChangeList({ changes }: { readonly changes: readonly FoldedChang
   )
 }
 
-function item(change: Change, similar: readonly Change[] = []): JSX.Element {
+function item(change: TimelineEvent, similar: readonly TimelineEvent[] = []): JSX.Element {
   const { at, isHarm, subject, text, detail } = change
   // The oldest event is the key, so that a run stays open while it grows.
   const oldest = similar.at(-1) ?? change
-  const names = formatList([...new Set(similar.flatMap((one) => one.names ?? []))])
+  const names = formatList([...new Set(similar.flatMap((change) => change.names ?? []))])
   return (
     <li key={`${oldest.at} ${oldest.subject} ${oldest.text}`}>
-      <time dateTime={new Date(at).toISOString()}>{clock(at)}</time>
+      <time dateTime={new Date(at).toISOString()}>{formatClock(at)}</time>
       <div class={isHarm ? 'bad' : ''}>
         <b>{subject}</b> {text}
         {detail !== undefined && <small>{detail}</small>}
         {similar.length > 0 && (
           <details>
             <summary>
-              {formatCount(similar.length, 'similar event')} since {clock(oldest.at)}
+              {formatCount(similar.length, 'similar event')} since {formatClock(oldest.at)}
               {names && `: ${names}`}
             </summary>
-            <ol>{similar.map((one) => item(one))}</ol>
+            <ol>{similar.map((change) => item(change))}</ol>
           </details>
         )}
       </div>

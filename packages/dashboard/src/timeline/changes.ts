@@ -1,12 +1,12 @@
 import type { AuditBody, IncidentBody, TransitionBody } from '@windrose/api'
 import {
-  clock,
   departuresOf,
-  drainedWords,
-  extentWords,
-  incidentEnd,
+  formatClock,
+  formatDrained,
+  formatExtent,
+  formatIncidentEnd,
+  formatRerouted,
   outagesOf,
-  reroutedWords,
   stagesOf,
   targetName,
 } from '@windrose/messages'
@@ -14,7 +14,7 @@ import { formatCount, formatList, isHold, parseOverrideTarget, parsePoolId } fro
 import { mergeLoads } from './merge-loads.ts'
 
 /** One line in the list of events. */
-export interface Change {
+export interface TimelineEvent {
   /** Epoch milliseconds. */
   readonly at: number
   readonly kind: 'health' | 'override' | 'configuration' | 'source' | 'problem'
@@ -31,7 +31,7 @@ export interface Change {
 }
 
 /** The events from which the timeline is made. */
-export interface Happened {
+export interface TimelineHistory {
   readonly transitions: readonly TransitionBody[]
   readonly actions: AuditBody['actions']
   readonly sources?: AuditBody['sources']
@@ -46,20 +46,23 @@ const TOGETHER_MS = 15_000
  * event. `now` is the time of the server, in epoch milliseconds.
  */
 export function listChanges(
-  { transitions, actions, sources = [], incidents }: Happened,
+  { transitions, actions, sources = [], incidents }: TimelineHistory,
   now: number,
-): readonly Change[] {
+): readonly TimelineEvent[] {
   const isOutage = ({ site, to, at }: Group): boolean =>
     to === 'down' &&
-    incidents.some((one) => one.site === site && outagesOf(one).some(({ from }) => Math.abs(at - from) <= TOGETHER_MS))
-  const groups = groupTransitions(transitions.filter((one) => !confirmsOutage(one, incidents))).filter(
+    incidents.some(
+      (incident) =>
+        incident.site === site && outagesOf(incident).some(({ from }) => Math.abs(at - from) <= TOGETHER_MS),
+    )
+  const groups = groupTransitions(transitions.filter((transition) => !confirmsOutage(transition, incidents))).filter(
     (group) => !isOutage(group),
   )
   const changes = [
     ...groups.map(describeGroup),
     ...mergeLoads(actions).map(describeAction),
     ...sources.map(describeSourceChange),
-    ...incidents.flatMap((one) => describeIncident(one, actions, now)),
+    ...incidents.flatMap((incident) => describeIncident(incident, actions, now)),
   ]
   return changes.sort((a, b) => b.at - a.at)
 }
@@ -70,10 +73,10 @@ function confirmsOutage({ endpoint, from, to, at }: TransitionBody, incidents: r
   const { service: name, site } = parsePoolId(endpoint)
   const time = Date.parse(at)
   return incidents.some(
-    (one) =>
-      one.site === site &&
-      one.services.some(({ service }) => service === name) &&
-      outagesOf(one).some((outage) => outage.from <= time && time <= outage.to),
+    (incident) =>
+      incident.site === site &&
+      incident.services.some(({ service }) => service === name) &&
+      outagesOf(incident).some((outage) => outage.from <= time && time <= outage.to),
   )
 }
 
@@ -92,14 +95,16 @@ function groupTransitions(transitions: readonly TransitionBody[]): readonly Grou
     if (from === 'unknown' && (to === 'up' || to === 'passive')) continue
     const { site } = parsePoolId(endpoint)
     const time = Date.parse(at)
-    const group = groups.findLast((one) => one.site === site && one.to === to && time - one.at < TOGETHER_MS)
+    const group = groups.findLast(
+      (candidate) => candidate.site === site && candidate.to === to && time - candidate.at < TOGETHER_MS,
+    )
     if (group === undefined) groups.push({ site, to, at: time, endpoints: new Set([endpoint]), reason })
     else group.endpoints.add(endpoint)
   }
   return groups
 }
 
-function describeGroup({ site, to, at, endpoints, reason }: Group): Change {
+function describeGroup({ site, to, at, endpoints, reason }: Group): TimelineEvent {
   const [first = ''] = endpoints
   const subject = endpoints.size === 1 ? first : `${formatCount(endpoints.size, 'endpoint')} at ${site}`
   // A flapping endpoint may be dead, and the event that says so comes up to ten minutes later.
@@ -109,10 +114,20 @@ function describeGroup({ site, to, at, endpoints, reason }: Group): Change {
 }
 
 /** The events of one outage: its start, its effects and its end. */
-function describeIncident(incident: IncidentBody, actions: Happened['actions'], now: number): readonly Change[] {
+function describeIncident(
+  incident: IncidentBody,
+  actions: TimelineHistory['actions'],
+  now: number,
+): readonly TimelineEvent[] {
   const { site, reason, firstFailureAt, downAt, cachesExpireAt, full, upAt, isRemoved, rerouted } = incident
   const names = incident.services.map(({ service }) => service)
-  const change = (at: string | number, subject: string, text: string, isHarm = false, detail?: string): Change => ({
+  const change = (
+    at: string | number,
+    subject: string,
+    text: string,
+    isHarm = false,
+    detail?: string,
+  ): TimelineEvent => ({
     ...{ at: new Date(at).getTime(), kind: 'health', isHarm, subject, text, names },
     ...(detail === undefined ? {} : { detail }),
   })
@@ -124,9 +139,9 @@ function describeIncident(incident: IncidentBody, actions: Happened['actions'], 
   })
   const [first, ...later] = stagesOf(incident)
   const down = [...new Set([...first.down, ...drained.filter((service) => !first.partial.includes(service))])]
-  const moves = (rerouted?.periods ?? []).map((one) => ({
-    at: Date.parse(one.from),
-    text: reroutedWords(rerouted!.service, one),
+  const moves = (rerouted?.periods ?? []).map((period) => ({
+    at: Date.parse(period.from),
+    text: formatRerouted(rerouted!.service, period),
   }))
   const firstMove = moves.slice(0, 1).find(({ at }) => at - Date.parse(downAt) < TOGETHER_MS)
   const outages = outagesOf(incident)
@@ -137,9 +152,9 @@ function describeIncident(incident: IncidentBody, actions: Happened['actions'], 
   const mattered = outages.some(({ from, to }) => from < expiry && expiry < to)
   return [
     change(firstFailureAt, site, 'first failed a check'),
-    change(downAt, site, `${extentWords(extent)}: ${reason}`, true, firstMove?.text),
+    change(downAt, site, `${formatExtent(extent)}: ${reason}`, true, firstMove?.text),
     ...moves
-      .filter((one) => one !== firstMove)
+      .filter((move) => move !== firstMove)
       .map(({ at, text }) => ({ ...change(at, `Clients of ${site}:`, text), series: `${incident.id} moves` })),
     ...outages.flatMap(({ from, to }) => [
       ...(from > Date.parse(downAt)
@@ -149,7 +164,7 @@ function describeIncident(incident: IncidentBody, actions: Happened['actions'], 
         ? [{ ...change(to, site, 'passes its checks again'), series: `${incident.id} up` }]
         : []),
     ]),
-    ...later.map((stage) => change(stage.at, site, extentWords(stage), true)),
+    ...later.map((stage) => change(stage.at, site, formatExtent(stage), true)),
     ...departuresOf(incident).map(({ at, services }) => ({
       ...change(at, site, `left the answers of ${formatList(services)}`),
       names: services,
@@ -160,26 +175,26 @@ function describeIncident(incident: IncidentBody, actions: Happened['actions'], 
       : []),
     // A site at its limit may be full many times in a minute.
     ...full
-      .filter(({ site: name }, i) => full.findIndex((one) => one.site === name) === i)
-      .map((one) => change(one.since, one.site, 'is over capacity', true)),
+      .filter(({ site: name }, i) => full.findIndex((fullSite) => fullSite.site === name) === i)
+      .map((fullSite) => change(fullSite.since, fullSite.site, 'is over capacity', true)),
     ...(upAt === null
       ? []
-      : [change(upAt, site, isRemoved ? 'was removed from the configuration' : recovery(incident))]),
+      : [change(upAt, site, isRemoved ? 'was removed from the configuration' : formatRecovery(incident))]),
   ]
 }
 
 /** Formats the end of an incident: `recovered`, or what has happened instead. */
-export function recovery(incident: IncidentBody): string {
-  if (incident.isEndUnknown) return incidentEnd(incident)
-  return incident.services.some(({ endedAs }) => endedAs !== undefined) ? incidentEnd(incident) : 'recovered'
+export function formatRecovery(incident: IncidentBody): string {
+  if (incident.isEndUnknown) return formatIncidentEnd(incident)
+  return incident.services.some(({ endedAs }) => endedAs !== undefined) ? formatIncidentEnd(incident) : 'recovered'
 }
 
-function describeSourceChange({ at, service, site, source, message }: AuditBody['sources'][number]): Change {
+function describeSourceChange({ at, service, site, source, message }: AuditBody['sources'][number]): TimelineEvent {
   const text = message.replace(`source ${source} of ${service}/${site} `, `source ${source} `)
   return { at: Date.parse(at), kind: 'source', isHarm: false, subject: `${service}/${site}:`, text, series: 'source' }
 }
 
-function describeAction(action: AuditBody['actions'][number]): Change {
+function describeAction(action: AuditBody['actions'][number]): TimelineEvent {
   const at = Date.parse(action.at)
   if (action.kind === 'configuration') {
     const { reason, team, server, by, changes, error } = action
@@ -214,9 +229,9 @@ function describeAction(action: AuditBody['actions'][number]): Change {
   const { action: kind, reason, target, startsAt } = action.override
   const what = kind === 'drain' ? 'drain' : `override "${kind}"`
   const made = isScheduled(action)
-    ? `${what} scheduled for ${clock(startsAt, at)}`
+    ? `${what} scheduled for ${formatClock(startsAt, at)}`
     : kind === 'drain'
-      ? drainedWords(action.override)
+      ? formatDrained(action.override)
       : `forced ${kind}`
   const text =
     action.action === 'made'

@@ -1,9 +1,17 @@
 import type { AuditBody, IncidentBody, SourceChangeBody } from '@windrose/api'
 import type { SiteFacts } from '@windrose/messages'
-import { clock, outagesOf, stagesOf, stageWords, targetName, titlesOf, worstIncidentsFirst } from '@windrose/messages'
+import {
+  formatClock,
+  formatStage,
+  outagesOf,
+  stagesOf,
+  targetName,
+  titlesOf,
+  worstIncidentsFirst,
+} from '@windrose/messages'
 import { formatRoughDuration, parseOverrideTarget } from '@windrose/text'
-import { isScheduled, recovery } from './changes.ts'
-import { mergeLoads, nameLoad } from './merge-loads.ts'
+import { formatRecovery, isScheduled } from './changes.ts'
+import { describeLoadedConfiguration, mergeLoads } from './merge-loads.ts'
 
 type Change = Exclude<AuditBody['actions'][number], { kind: 'problem' }> | SourceChangeBody
 
@@ -42,20 +50,20 @@ export function timelineHeadline(
     const lead =
       change === undefined
         ? 'There were no changes.'
-        : `The last change was ${describeAction(change)}, at ${clock(change.at, now)}.`
+        : `The last change was ${describeAction(change)}, at ${formatClock(change.at, now)}.`
     const when =
-      startedAt === undefined ? `in the last ${span}` : `since this server started at ${clock(startedAt, now)}`
+      startedAt === undefined ? `in the last ${span}` : `since this server started at ${formatClock(startedAt, now)}`
     const whom = status.team === undefined ? '' : ` for team ${status.team}`
     return { heading: `No site went down${whom} ${when}.`, lead }
   }
   const describe = (incident: IncidentBody): string => {
     const stage = worstStage(incident)
-    return `${titlesOf(status.sites)(incident.site)} ${stageWords(stage, incident, status)} at ${clock(stage.at, now)}`
+    return `${titlesOf(status.sites)(incident.site)} ${formatStage(stage, incident, status)} at ${formatClock(stage.at, now)}`
   }
   const { at: failedAt } = worstStage(last)
   const down = Date.parse(failedAt)
   const before = changes
-    .filter((one) => isRelated(one, last))
+    .filter((change) => isRelated(change, last))
     .find(({ at }) => at < (failedAt === last.downAt ? last.firstFailureAt : failedAt))
   const also = others.slice(0, 2).map((incident) => ` ${describe(incident)}.`)
   const change =
@@ -74,11 +82,11 @@ function describeEnd(incident: IncidentBody, title: string, down: number, now: n
   const [first, ...later] = outagesOf(incident).filter(({ to }) => to >= down)
   if (first === undefined || first.to === Infinity) return ''
   const last = later.at(-1)
-  const how = last !== undefined ? 'recovered' : incident.isRemoved ? 'was removed' : recovery(incident)
+  const how = last !== undefined ? 'recovered' : incident.isRemoved ? 'was removed' : formatRecovery(incident)
   const again =
     last === undefined
       ? ''
-      : `, and failed again${later.length > 1 ? ', most recently' : ''} at ${clock(last.from, now)}`
+      : `, and failed again${later.length > 1 ? ', most recently' : ''} at ${formatClock(last.from, now)}`
   return ` ${title} ${how} after ${formatRoughDuration(first.to - down)}${again}.`
 }
 
@@ -101,7 +109,9 @@ function describeAction(action: Change): string {
   if (action.kind === 'source')
     return `to the endpoints of ${action.service}/${action.site}, by source ${action.source}`
   if (action.kind === 'configuration') {
-    return action.error === null ? `to the configuration: ${nameLoad(action)}` : 'a rejected configuration'
+    return action.error === null
+      ? `to the configuration: ${describeLoadedConfiguration(action)}`
+      : 'a rejected configuration'
   }
   const { target, action: what } = action.override
   const thing = `${what === 'drain' ? 'drain' : `override "${what}"`} of ${targetName(target)}`

@@ -1,10 +1,10 @@
 import type { AuditBody, IncidentBody, StatusBody, TransitionBody } from '@windrose/api'
 import { outagesOf, stagesOf, targetName } from '@windrose/messages'
 import { formatList, parsePoolId } from '@windrose/text'
-import { mergeLoads, nameLoad } from './merge-loads.ts'
+import { describeLoadedConfiguration, mergeLoads } from './merge-loads.ts'
 
 /** A period on the timeline, in epoch milliseconds; a moment has the same start and end. */
-export interface Mark {
+export interface TimelineMark {
   readonly from: number
   readonly to: number
   /**
@@ -31,17 +31,17 @@ export function layLanes(
   start: number,
   end: number,
 ): {
-  readonly sites: ReadonlyMap<string, readonly Mark[]>
-  readonly overrides: readonly Mark[]
-  readonly loads: readonly Mark[]
+  readonly sites: ReadonlyMap<string, readonly TimelineMark[]>
+  readonly overrides: readonly TimelineMark[]
+  readonly loads: readonly TimelineMark[]
 } {
-  const sites = new Map<string, Mark[]>()
-  const add = (site: string, mark: Mark): void => {
+  const sites = new Map<string, TimelineMark[]>()
+  const add = (site: string, mark: TimelineMark): void => {
     if (mark.to >= start && mark.from <= end) sites.set(site, [...(sites.get(site) ?? []), mark])
   }
   // An incident, a problem and its end may cover the same period.
   const addFull = (site: string, from: number, to: number): void => {
-    const isKnown = sites.get(site)?.some((one) => one.kind === 'full' && one.from <= to && one.to >= from)
+    const isKnown = sites.get(site)?.some((mark) => mark.kind === 'full' && mark.from <= to && mark.to >= from)
     if (!isKnown) add(site, { from, to, kind: 'full', text: 'over capacity' })
   }
   for (const { endpoint, from, to } of downtimes(transitions, start)) {
@@ -63,27 +63,27 @@ export function layLanes(
         if (from <= to) add(site, { from, to, kind: 'down', text })
       }
     }
-    for (const one of full) {
-      addFull(one.site, Date.parse(one.since), one.until === null ? end : Date.parse(one.until))
+    for (const fullSite of full) {
+      addFull(fullSite.site, Date.parse(fullSite.since), fullSite.until === null ? end : Date.parse(fullSite.until))
     }
   }
   for (const { kind, subject, since } of problems) if (kind === 'site_full') addFull(subject, Date.parse(since), end)
   for (const [i, action] of actions.entries()) {
     if (action.kind !== 'problem' || action.problem !== 'site_full' || action.action !== 'ended') continue
     const { subject, at } = action
-    const began = actions.slice(i + 1).find((one) => one.kind === 'problem' && one.subject === subject)
+    const began = actions.slice(i + 1).find((action) => action.kind === 'problem' && action.subject === subject)
     addFull(subject, began === undefined ? start : Date.parse(began.at), Date.parse(at))
   }
   return { sites, overrides: layOverrides(actions, end), loads: layLoads(actions) }
 }
 
 /** The text of a mark with the period that it may fill. It ends with its mark, or begins with it if that `isEarly`. */
-interface Label extends Omit<Mark, 'kind'> {
+interface Label extends Omit<TimelineMark, 'kind'> {
   readonly isEarly: boolean
 }
 
 /** Gives labels at least a quarter of the lane each. Of those that would cover each other, the latest is shown. */
-export function layLabels(marks: readonly Mark[], start: number, end: number): readonly Label[] {
+export function layLabels(marks: readonly TimelineMark[], start: number, end: number): readonly Label[] {
   const room = (end - start) / 4
   const labels: Label[] = []
   for (const { from, to, text } of [...marks].sort((a, b) => b.to - a.to || b.from - a.from)) {
@@ -122,8 +122,8 @@ function downtimes(transitions: readonly TransitionBody[], start: number): reado
   return [...times, ...[...fellAt].map(([endpoint, from]) => ({ endpoint, from }))]
 }
 
-function layOverrides(actions: AuditBody['actions'], now: number): readonly Mark[] {
-  const marks = new Map<string, Mark>()
+function layOverrides(actions: AuditBody['actions'], now: number): readonly TimelineMark[] {
+  const marks = new Map<string, TimelineMark>()
   for (const action of [...actions].reverse()) {
     if (action.kind !== 'override') continue
     const { id, target, author, startsAt } = action.override
@@ -137,15 +137,15 @@ function layOverrides(actions: AuditBody['actions'], now: number): readonly Mark
   return [...marks.values()]
 }
 
-function layLoads(actions: AuditBody['actions']): readonly Mark[] {
-  return mergeLoads(actions).flatMap((action): Mark | readonly [] => {
+function layLoads(actions: AuditBody['actions']): readonly TimelineMark[] {
+  return mergeLoads(actions).flatMap((action): TimelineMark | readonly [] => {
     if (action.kind !== 'configuration') return []
     const at = Date.parse(action.at)
     return {
       from: at,
       to: at,
       kind: action.error === null ? 'loaded' : 'refused',
-      text: action.error === null ? nameLoad(action) : 'rejected',
+      text: action.error === null ? describeLoadedConfiguration(action) : 'rejected',
     }
   })
 }

@@ -1,12 +1,12 @@
 import type { ActionBody, StatusBody } from '@windrose/api'
 import { isGlob, parseOverrideTarget, serviceOfId } from '@windrose/text'
-import type { Happened } from './changes.ts'
+import type { TimelineHistory } from './changes.ts'
 
 /**
  * Leaves out the events of other owners, if the status is that of a team. The server has limited the incidents already. What the
  * platform does to all teams stays: its configurations, and its overrides of the team's sites or of a pattern.
  */
-export function limitEvents<Events extends Happened>(
+export function limitEvents<Events extends TimelineHistory>(
   { team, services, sites }: Pick<StatusBody, 'team' | 'services' | 'sites'>,
   events: Events,
 ): Events {
@@ -16,8 +16,8 @@ export function limitEvents<Events extends Happened>(
   const isOwn = (subject: string): boolean => names.has(serviceOfId(subject.split(' ')[0]!))
   // Only this server's own entry names the team, so those of other servers are known by their revision.
   const foreign = new Set(
-    events.actions.flatMap((one) =>
-      one.kind === 'configuration' && (one.team ?? team) !== team && one.error === null ? one.revision : [],
+    events.actions.flatMap((action) =>
+      action.kind === 'configuration' && (action.team ?? team) !== team && action.error === null ? action.revision : [],
     ),
   )
   const concerns = (action: ActionBody): boolean => {

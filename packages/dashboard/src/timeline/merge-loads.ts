@@ -12,7 +12,9 @@ const TOGETHER_MS = 120_000
  */
 export function mergeLoads(actions: readonly Action[]): readonly Action[] {
   const copies = actions.map((action) => ({ ...action }))
-  const own = copies.flatMap((one) => (one.kind === 'configuration' && one.by !== '' && one.error === null ? one : []))
+  const own = copies.flatMap((copy) =>
+    copy.kind === 'configuration' && copy.by !== '' && copy.error === null ? copy : [],
+  )
   return copies.flatMap((action) => {
     if (action.kind !== 'configuration' || action.by !== '') return action
     const distance = ({ at }: Load): number => Math.abs(Date.parse(at) - Date.parse(action.at))
@@ -28,6 +30,6 @@ export function mergeLoads(actions: readonly Action[]): readonly Action[] {
 }
 
 /** A few words for a loaded configuration: the reason of its apply, or else its first change. */
-export function nameLoad({ reason, changes, by, server }: Load): string {
+export function describeLoadedConfiguration({ reason, changes, by, server }: Load): string {
   return reason ?? changes[0] ?? `${by === 'start' ? 'start' : 'reload'} of ${server}`
 }

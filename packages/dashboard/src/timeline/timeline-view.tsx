@@ -1,12 +1,12 @@
 import type { StatusBody } from '@windrose/api'
-import { clock, hourMinute, rangeWords } from '@windrose/messages'
+import { formatClock, formatClockRange, formatHourMinute } from '@windrose/messages'
 import { parsePoolId } from '@windrose/text'
 import type { JSX } from 'preact'
 import { useMemo, useState } from 'preact/hooks'
-import { markOf, progressOf, useResponse } from '../client/use-response.ts'
-import { Answer } from '../common/answer.tsx'
-import { Filter, matches } from '../common/filter.tsx'
+import { changeMarkOf, progressOf, useResponse } from '../client/use-response.ts'
+import { Filter, matchesFilter } from '../common/filter.tsx'
 import { worstFirst } from '../common/first-rows.tsx'
+import { MainMessage } from '../common/main-message.tsx'
 import { Switch } from '../common/switch.tsx'
 import { scaleTime, type TimeScale } from '../common/time-scale.ts'
 import { IncidentList } from '../incident/incident-list.tsx'
@@ -14,10 +14,10 @@ import { colourSites } from '../map/site-colours.ts'
 import { linkTo } from '../route.ts'
 import { Chip } from '../sites/site-table.tsx'
 import { ChangeList } from './change-list.tsx'
-import { type Change, listChanges } from './changes.ts'
+import { listChanges, type TimelineEvent } from './changes.ts'
 import { foldChanges } from './fold-changes.ts'
 import { beforeOutages, timelineHeadline } from './headline.ts'
-import { layLabels, layLanes, type Mark } from './lanes.ts'
+import { layLabels, layLanes, type TimelineMark } from './lanes.ts'
 import { limitEvents } from './limit-events.ts'
 
 interface TimelineViewProps {
@@ -38,14 +38,14 @@ const KINDS = {
 
 /** Shows changes on a timeline. */
 export function TimelineView({ status, asked }: TimelineViewProps): JSX.Element {
-  const span = (['day', 'week'] as const).find((one) => one === asked.get('span')) ?? 'hour'
-  const [off, setOff] = useState<readonly Change['kind'][]>([])
+  const span = (['day', 'week'] as const).find((candidate) => candidate === asked.get('span')) ?? 'hour'
+  const [off, setOff] = useState<readonly TimelineEvent['kind'][]>([])
   const [filter, setFilter] = useState('')
   const now = Date.parse(status.now)
   const from = new Date(Math.floor(now / 60_000) * 60_000 - SPANS[span]).toISOString()
   // A new request would empty the page, so its start stays while the span does.
   const askedFrom = useMemo(() => from, [span])
-  const mark = markOf(status)
+  const mark = changeMarkOf(status)
   const { team } = status
   const health = useResponse('GET /api/v1/transitions', { limit: 1000, from: askedFrom }, mark)
   const past = useResponse('GET /api/v1/incidents', { limit: 100, team }, mark)
@@ -55,7 +55,7 @@ export function TimelineView({ status, asked }: TimelineViewProps): JSX.Element 
   const failing = useResponse('GET /api/v1/status', { verdict: 'down', team }, mark)
   const { missing, isOld } = progressOf(health, past, audit, failing)
   // Empty lanes would say that nothing has happened.
-  if (missing !== undefined) return <Answer isHurt={false} heading="Timeline" lead={missing} />
+  if (missing !== undefined) return <MainMessage isHurt={false} heading="Timeline" lead={missing} />
   const all = limitEvents(status, { ...health.body!, ...audit.body!, incidents })
   const happened = {
     transitions: all.transitions.filter(({ at }) => at >= from),
@@ -67,24 +67,24 @@ export function TimelineView({ status, asked }: TimelineViewProps): JSX.Element 
   }
   const changes = listChanges(happened, now).filter(
     ({ kind, subject, text, detail, names = [] }) =>
-      !off.includes(kind) && matches([subject, text, detail, ...names], filter),
+      !off.includes(kind) && matchesFilter([subject, text, detail, ...names], filter),
   )
   const scale = scaleTime(Date.parse(from), now)
   const isYoung = status.startedAt > from
   const heading = timelineHeadline(all, span, now, status, isYoung ? status.startedAt : undefined)
   return (
     <>
-      <Answer isHurt={false} isOld={isOld} {...heading} />
+      <MainMessage isHurt={false} isOld={isOld} {...heading} />
       <div class="wide stack" aria-busy={isOld}>
         <section>
           <div class="head">
-            <h2>{rangeWords(scale.start, now)}</h2>
+            <h2>{formatClockRange(scale.start, now)}</h2>
             <Switch
               legend="Time range"
               choices={SPAN_WORDS}
               value={span}
-              onChoice={(one) => {
-                location.hash = linkTo('timeline', { span: one })
+              onChoice={(chosen) => {
+                location.hash = linkTo('timeline', { span: chosen })
               }}
             />
           </div>
@@ -96,7 +96,7 @@ export function TimelineView({ status, asked }: TimelineViewProps): JSX.Element 
           />
           {isYoung && (
             <p class="note">
-              The lines of the sites begin at {clock(status.startedAt, now)}, when this server started.
+              The lines of the sites begin at {formatClock(status.startedAt, now)}, when this server started.
             </p>
           )}
         </section>
@@ -111,9 +111,11 @@ export function TimelineView({ status, asked }: TimelineViewProps): JSX.Element 
                 <label key={kind}>
                   <input
                     type="checkbox"
-                    checked={!off.includes(kind as Change['kind'])}
+                    checked={!off.includes(kind as TimelineEvent['kind'])}
                     onChange={({ currentTarget: { checked } }) =>
-                      setOff(checked ? off.filter((one) => one !== kind) : [...off, kind as Change['kind']])
+                      setOff(
+                        checked ? off.filter((hidden) => hidden !== kind) : [...off, kind as TimelineEvent['kind']],
+                      )
                     }
                   />
                   {words}
@@ -179,7 +181,7 @@ function Lanes({ sites, lanes, scale, startedAt }: LanesProps): JSX.Element {
       <div class="lane scale" aria-hidden="true">
         {scale.ticks.map((tick) => (
           <span key={tick} style={{ '--a': scale.at(tick) }}>
-            {hourMinute(tick, scale.stepMs)}
+            {formatHourMinute(tick, scale.stepMs)}
           </span>
         ))}
         <span style={{ '--a': '100%' }}>now</span>
@@ -189,7 +191,7 @@ function Lanes({ sites, lanes, scale, startedAt }: LanesProps): JSX.Element {
 }
 
 interface LaneProps {
-  readonly marks: readonly Mark[]
+  readonly marks: readonly TimelineMark[]
   readonly scale: TimeScale
   readonly colour?: string | undefined
   readonly children: JSX.Element | string | readonly (JSX.Element | string | number)[]

@@ -2,7 +2,7 @@ import type { AuditBody } from '@windrose/api'
 import { incidentAt, second } from '../../../messages/src/testing/incident.ts'
 import { beforeOutages, timelineHeadline } from './headline.ts'
 import { layLabels, layLanes } from './lanes.ts'
-import { mergeLoads, nameLoad } from './merge-loads.ts'
+import { describeLoadedConfiguration, mergeLoads } from './merge-loads.ts'
 
 const start = Date.parse(second(0))
 const end = Date.parse(second(120))
@@ -137,7 +137,7 @@ test('servers that load a revision together are one event, and one that follows 
     ...more,
   })
   const loads = mergeLoads([other('ns4', 900), other('ns3', 5, { revision: 'other' }), actions[1], other('ns2', 1)])
-  expect(loads.map((load) => [load.server, load.at, nameLoad(load)])).toEqual([
+  expect(loads.map((load) => [load.server, load.at, describeLoadedConfiguration(load)])).toEqual([
     ['ns4', second(900), 'new rack'],
     ['ns3', second(5), 'reload of ns3'],
     ['ns1, ns2', second(1), 'new rack'],

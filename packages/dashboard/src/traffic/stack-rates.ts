@@ -34,6 +34,6 @@ export function stackRates({ queries, sites, ownQueries }: TrafficBody['series']
 export function rateTicks(peak: number): readonly number[] {
   const least = (peak > 0 ? peak : 1) / 5
   const power = 10 ** Math.floor(Math.log10(least))
-  const step = [1, 2, 5, 10].map((factor) => factor * power).find((one) => one >= least)!
+  const step = [1, 2, 5, 10].map((factor) => factor * power).find((candidate) => candidate >= least)!
   return Array.from({ length: Math.ceil((least * 5) / step) + 1 }, (_, i) => Number((i * step).toPrecision(6)))
 }

@@ -1,5 +1,5 @@
 import type { AuditBody, IncidentBody, TrafficBody } from '@windrose/api'
-import { clock, hourMinute, queryRate } from '@windrose/messages'
+import { formatClock, formatHourMinute, formatQueryRate } from '@windrose/messages'
 import { formatRoughDuration } from '@windrose/text'
 import type { JSX } from 'preact'
 import { scaleTime } from '../common/time-scale.ts'
@@ -36,11 +36,11 @@ export function TrafficChart({ series, marks, colours, now }: TrafficChartProps)
     site === undefined ? 'var(--land)' : (colours.get(site) ?? 'var(--edge)')
   const stepText = (i: number): string =>
     [
-      `${clock(from + i * stepMs, now)} UTC`,
-      ...layers.map((one) => `${nameOf(one)}: ${queryRate(one.rates[i]!)}/s`),
+      `${formatClock(from + i * stepMs, now)} UTC`,
+      ...layers.map((layer) => `${nameOf(layer)}: ${formatQueryRate(layer.rates[i]!)}/s`),
     ].join('\n')
   const markText = (mark: TrafficMark): string =>
-    `${clock(mark.from, now)} ${mark.text}, ${formatRoughDuration(mark.to - mark.from)}`
+    `${formatClock(mark.from, now)} ${mark.text}, ${formatRoughDuration(mark.to - mark.from)}`
   return (
     <figure class="traffic">
       {Object.entries(LANES).map(([lane, title]) => {
@@ -64,19 +64,19 @@ export function TrafficChart({ series, marks, colours, now }: TrafficChartProps)
       <div class="traffic-plot">
         {ticks.map((tick) => (
           <span key={tick} class="rate" style={{ '--v': String(tick / max) }}>
-            <b>{queryRate(tick)}</b>
+            <b>{formatQueryRate(tick)}</b>
           </span>
         ))}
         {times.map((time) => (
           <span key={time} class="time" style={{ '--a': at(time) }}>
-            <b>{hourMinute(time, gridMs)}</b>
+            <b>{formatHourMinute(time, gridMs)}</b>
           </span>
         ))}
         <svg
           viewBox={`0 0 ${(end - from) / stepMs} 100`}
           preserveAspectRatio="none"
           role="img"
-          aria-label={`Queries per second by site, at most ${queryRate(peak)}`}
+          aria-label={`Queries per second by site, at most ${formatQueryRate(peak)}`}
         >
           {[...layers].reverse().map((layer) => (
             <path key={nameOf(layer)} d={outline(layer.tops, max)} style={{ fill: colourOf(layer) }} />
@@ -95,7 +95,7 @@ export function TrafficChart({ series, marks, colours, now }: TrafficChartProps)
         {layers.map((layer) => (
           <span key={nameOf(layer)} class="goes">
             <Chip colour={colourOf(layer)} />
-            {nameOf(layer)} <span class="faint">{queryRate(layer.rates.at(-1)!)}/s</span>
+            {nameOf(layer)} <span class="faint">{formatQueryRate(layer.rates.at(-1)!)}/s</span>
           </span>
         ))}
         {series.ownQueries.some(Boolean) && (

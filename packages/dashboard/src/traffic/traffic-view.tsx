@@ -1,11 +1,11 @@
 import type { StatusBody, TrafficBody } from '@windrose/api'
-import { nameCountry, titlesOf, trafficGaps, trafficWords } from '@windrose/messages'
+import { formatTrafficSummary, nameCountry, titlesOf, trafficGaps } from '@windrose/messages'
 import { formatNumber, formatPercent } from '@windrose/text'
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
-import { markOf, useResponse } from '../client/use-response.ts'
-import { Answer } from '../common/answer.tsx'
+import { changeMarkOf, useResponse } from '../client/use-response.ts'
 import { worstFirst } from '../common/first-rows.tsx'
+import { MainMessage } from '../common/main-message.tsx'
 import { Switch } from '../common/switch.tsx'
 import { colourSites } from '../map/site-colours.ts'
 import { linkTo } from '../route.ts'
@@ -21,20 +21,20 @@ const REFRESH_MS = 10_000
 
 /** Shows the queries of all servers. */
 export function TrafficView({ status, asked }: TrafficViewProps): JSX.Element {
-  const span = (['day', 'week'] as const).find((one) => one === asked.get('span')) ?? 'hour'
+  const span = (['day', 'week'] as const).find((candidate) => candidate === asked.get('span')) ?? 'hour'
   const now = Date.parse(status.now)
   const tick = String(Math.floor(now / REFRESH_MS))
   const { body: traffic, error, isOld } = useResponse('GET /api/v1/traffic', { span, limit: 50 }, tick)
-  const { body: past } = useResponse('GET /api/v1/incidents', { limit: 100 }, markOf(status))
+  const { body: past } = useResponse('GET /api/v1/incidents', { limit: 100 }, changeMarkOf(status))
   // The whole week: a drain may have begun before the span.
-  const { body: audit } = useResponse('GET /api/v1/audit', { limit: 1000 }, markOf(status))
+  const { body: audit } = useResponse('GET /api/v1/audit', { limit: 1000 }, changeMarkOf(status))
   const heading =
     traffic === undefined
       ? { heading: 'Traffic', lead: error ?? 'Loading …' }
       : trafficHeadline(traffic, titlesOf(status.sites))
   return (
     <>
-      <Answer isHurt={false} isOld={isOld} {...heading} />
+      <MainMessage isHurt={false} isOld={isOld} {...heading} />
       <div class="wide stack" aria-busy={isOld}>
         <section>
           <div class="head">
@@ -43,8 +43,8 @@ export function TrafficView({ status, asked }: TrafficViewProps): JSX.Element {
               legend="Time range"
               choices={SPAN_WORDS}
               value={span}
-              onChoice={(one) => {
-                location.hash = linkTo('traffic', { span: one })
+              onChoice={(chosen) => {
+                location.hash = linkTo('traffic', { span: chosen })
               }}
             />
           </div>
@@ -90,7 +90,7 @@ function trafficHeadline(
   traffic: TrafficBody,
   titleOf: (site: string) => string,
 ): { readonly heading: string; readonly lead: string } {
-  const heading = `${trafficWords(traffic)}.`
+  const heading = `${formatTrafficSummary(traffic)}.`
   const gaps = trafficGaps(traffic)
   if (traffic.queries === 0)
     return { heading, lead: ['Queries appear here within seconds, from every server.', ...gaps].join(' ') }

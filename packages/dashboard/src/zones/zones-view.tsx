@@ -3,17 +3,21 @@ import type { Headline } from '@windrose/messages'
 import { statusHeadline } from '@windrose/messages'
 import { formatCount, formatList, formatRoughDuration } from '@windrose/text'
 import type { JSX } from 'preact'
-import { markOf, useResponse } from '../client/use-response.ts'
-import { Answer } from '../common/answer.tsx'
+import { changeMarkOf, useResponse } from '../client/use-response.ts'
+import { MainMessage } from '../common/main-message.tsx'
 
 /** Shows each zone with its serial, its transfers and its DNSSEC keys. */
 export function ZonesView({ status }: { readonly status: StatusBody }): JSX.Element {
   // A transfer changes the serial without an event, so the zones are requested every ten seconds.
-  const { body, error, isOld } = useResponse('GET /api/v1/zones', {}, `${markOf(status)} ${status.now.slice(0, 18)}`)
-  if (body === undefined) return <Answer isHurt={false} heading="Zones" lead={error ?? 'Loading …'} />
+  const { body, error, isOld } = useResponse(
+    'GET /api/v1/zones',
+    {},
+    `${changeMarkOf(status)} ${status.now.slice(0, 18)}`,
+  )
+  if (body === undefined) return <MainMessage isHurt={false} heading="Zones" lead={error ?? 'Loading …'} />
   return (
     <>
-      <Answer {...zonesHeadline(body, status)} isOld={isOld} />
+      <MainMessage {...zonesHeadline(body, status)} isOld={isOld} />
       {body.zones.length > 0 && (
         <section class="wide" aria-busy={isOld}>
           <table class="cards">

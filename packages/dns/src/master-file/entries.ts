@@ -2,17 +2,17 @@ import { findUnreadable, lineComments, type Unreadable } from '@windrose/text'
 import type { Word } from '../rdata/words.ts'
 
 /** One entry of a master file: a record or a directive, on one line or on several within parentheses. */
-export interface Entry {
+export interface MasterFileEntry {
   /** Its words; never empty. */
   readonly words: readonly Word[]
   /** The line starts with a blank: the record has the same owner as the last one. */
   readonly isIndented: boolean
   /** The reason why the entry cannot be read at all. */
-  readonly fault: Fault | undefined
+  readonly fault: SyntaxFault | undefined
 }
 
 /** A mistake in how words are written. */
-export interface Fault {
+export interface SyntaxFault {
   readonly line: number
   readonly column: number
   readonly message: string
@@ -38,7 +38,7 @@ export class EntryReader {
   #line = 1
   #lineStart = 0
   #words: Word[] = []
-  #fault: Fault | undefined
+  #fault: SyntaxFault | undefined
   /** The parenthesis that was opened first, and how many are open. */
   #open: { line: number; column: number; lineEnd: number } | undefined
   #depth = 0
@@ -59,7 +59,7 @@ export class EntryReader {
   }
 
   /** The next entry, or undefined at the end of the file. Empty lines are skipped. */
-  next(): Entry | undefined {
+  next(): MasterFileEntry | undefined {
     while (this.#position < this.#text.length) {
       const next = this.#shortcut?.read(this.#position, this.#line) ?? -1
       if (next >= 0) {
@@ -208,6 +208,6 @@ function isBlank(character: string): boolean {
  * Whether an entry is a directive, which starts with `$` in the first column. In a name, an initial dollar sign is escaped with a
  * backslash.
  */
-export function isDirective(entry: Entry): boolean {
+export function isDirective(entry: MasterFileEntry): boolean {
   return !entry.isIndented && !entry.words[0]!.quoted && entry.words[0]!.text.startsWith('$')
 }

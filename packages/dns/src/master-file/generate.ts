@@ -1,15 +1,15 @@
 import type { Word } from '../rdata/words.ts'
 import { rtypeOf } from '../rtype.ts'
-import { type Entry, EntryReader, isDirective } from './entries.ts'
-import { addError, type OpenFile, type Reading } from './reading.ts'
-import { readRecord } from './record.ts'
+import { EntryReader, isDirective, type MasterFileEntry } from './entries.ts'
+import { addError, type MasterFileState, type OpenFile } from './master-file-state.ts'
+import { readMasterRecord } from './record.ts'
 
 /**
  * Reads $GENERATE, BIND's shorthand for a series: `$GENERATE 1-9/2 host-$ A 192.0.2.$` makes a record for each number. `$` is
  * replaced by the number, and `${offset,width,base}` by a modified one. The base is d, o, x or X; n and N give the digits of a
  * hexadecimal number as labels, last digit first. `\$` and `$$` are a dollar sign. Quotes around the data are removed.
  */
-export function readGenerate(reading: Reading, open: OpenFile, entry: Entry): void {
+export function readGenerate(reading: MasterFileState, open: OpenFile, entry: MasterFileEntry): void {
   const [directive, range, ...rest] = entry.words as [Word, ...Word[]]
   if (range === undefined || rest.length === 0) {
     addError(reading, open, directive, { message: '$GENERATE needs a range and a record', hint: EXAMPLE })
@@ -40,7 +40,7 @@ export function readGenerate(reading: Reading, open: OpenFile, entry: Entry): vo
       }
       words.push({ ...word, text })
     }
-    readRecord(reading, open, { words, isIndented: false, fault: undefined })
+    readMasterRecord(reading, open, { words, isIndented: false, fault: undefined })
     // As in BIND, a line without an owner continues the record before $GENERATE.
     open.owner = owner
     open.isOwnerLost = isOwnerLost
@@ -51,7 +51,7 @@ export function readGenerate(reading: Reading, open: OpenFile, entry: Entry): vo
 }
 
 /** Counts what all lines of a file would make before the first record is made, and reports the line that passes the limit. */
-function countFile(reading: Reading, open: OpenFile): void {
+function countFile(reading: MasterFileState, open: OpenFile): void {
   open.isCounted = true
   const entries = new EntryReader(open.text)
   for (let entry = entries.next(); entry !== undefined && reading.generated <= GENERATED_MAX; entry = entries.next()) {
@@ -105,10 +105,10 @@ function fillIn(text: string, number: number): string | undefined {
     (found, modifier: string | undefined, dot: string) => {
       if (found.startsWith('\\')) return found
       if (found === '$$') return '\\$'
-      const printed = modifier === undefined ? String(number) : formatChanged(number, modifier)
-      if (printed === undefined || found === '${') isWrong = true
+      const formatted = modifier === undefined ? String(number) : formatChanged(number, modifier)
+      if (formatted === undefined || found === '${') isWrong = true
       // Digits that are written as labels may end with a dot.
-      return `${printed ?? ''}${printed?.endsWith('.') === true ? '' : (dot ?? '')}`
+      return `${formatted ?? ''}${formatted?.endsWith('.') === true ? '' : (dot ?? '')}`
     },
   )
   return isWrong ? undefined : filled

@@ -23,9 +23,9 @@ const name = fc.oneof(
 )
 const data = fc.oneof(
   of('192.0.2.1', '0.0.0.0', '255.255.255.255', '256.1.1.1', '01.1.1.1', '1.1.1', '1.1.1.1.1', '::1').map(
-    (one) => `A ${one}`,
+    (address) => `A ${address}`,
   ),
-  of('2001:db8::1', '::ffff:192.0.2.1', '192.0.2.1', '::1(', '1::2::3').map((one) => `AAAA ${one}`),
+  of('2001:db8::1', '::ffff:192.0.2.1', '192.0.2.1', '::1(', '1::2::3').map((address) => `AAAA ${address}`),
   fc.tuple(of('CNAME', 'NS', 'PTR', 'ns', 'MX', 'AA', 'NSA'), name).map((words) => words.join('\t')),
 )
 const record = fc

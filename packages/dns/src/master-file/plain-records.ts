@@ -3,14 +3,14 @@ import { isWithin, LABEL_OCTETS_MAX, NAME_OCTETS_MAX, type Name } from '../name.
 import { TTL_MAX } from '../period.ts'
 import { Rclass } from '../rclass.ts'
 import { Rtype } from '../rtype.ts'
-import type { OpenFile, Reading } from './reading.ts'
+import type { MasterFileState, OpenFile } from './master-file-state.ts'
 
 /**
  * A shortcut for the lines that make up large zones: `[owner] [TTL] [IN] A|AAAA|CNAME|NS|PTR value`. It makes no words, and reuses
  * its octets. It takes only lines that `readRecord` would read the same and without a problem, and leaves all others to it.
  */
 export class PlainRecords {
-  readonly #reading: Reading
+  readonly #reading: MasterFileState
   readonly #open: OpenFile
   readonly #text: string
   /** Two readers for owners. They take turns, so that the last owner outlives a line that turns out not to be plain. */
@@ -20,7 +20,7 @@ export class PlainRecords {
   readonly #ipv4 = new Uint8Array(4)
   #at = 0
 
-  constructor(reading: Reading, open: OpenFile) {
+  constructor(reading: MasterFileState, open: OpenFile) {
     this.#reading = reading
     this.#open = open
     this.#text = open.text

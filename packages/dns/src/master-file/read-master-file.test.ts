@@ -1,13 +1,13 @@
 import type { Problem } from '@windrose/text'
 import fc from 'fast-check'
+import { formatRr } from '../format-rr.ts'
 import { type Name, nameKey } from '../name.ts'
 import { readName } from '../name-text.ts'
-import { formatRr } from '../print-rr.ts'
 import { canonicalRdata } from '../rdata/parse-rdata.ts'
 import type { Rr } from '../rr.ts'
 import { anyName, anyRr } from '../testing/dns.ts'
+import type { Include } from './master-file-state.ts'
 import { readMasterFile } from './read-master-file.ts'
-import type { Include } from './reading.ts'
 
 const origin = readName('example.org.') as Name
 

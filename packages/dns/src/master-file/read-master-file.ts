@@ -5,11 +5,11 @@ import type { ToAscii } from '../rdata/words.ts'
 import type { FileRr } from '../rr.ts'
 import { Writer } from '../writer.ts'
 import { readDate, readDefaultTtl, readInclude, readOrigin, refuseDirective } from './directives.ts'
-import { type Entry, EntryReader, findUnreadableInMaster, isDirective } from './entries.ts'
+import { EntryReader, findUnreadableInMaster, isDirective, type MasterFileEntry } from './entries.ts'
 import { readGenerate } from './generate.ts'
+import { addError, addWarning, type Include, type MasterFileState, type OpenFile } from './master-file-state.ts'
 import { PlainRecords } from './plain-records.ts'
-import { addError, addWarning, type Include, type OpenFile, type Reading } from './reading.ts'
-import { readRecord } from './record.ts'
+import { readMasterRecord } from './record.ts'
 import { settleRrsets } from './settle-rrsets.ts'
 
 /**
@@ -21,7 +21,7 @@ import { settleRrsets } from './settle-rrsets.ts'
  * zone (one SOA, nothing beside a CNAME, nothing outside).
  */
 export function scanMasterFile(source: MasterFileSource, take: (record: FileRr) => void): Problem[] {
-  const reading: Reading = {
+  const reading: MasterFileState = {
     take,
     problems: [],
     include: source.include,
@@ -76,7 +76,7 @@ function openFile({ file, text }: Pick<OpenFile, 'file' | 'text'>, origin: Name,
   return { file, text, chain: [...chain, file], origin, owner, isOwnerLost }
 }
 
-function readFile(reading: Reading, open: OpenFile): void {
+function readFile(reading: MasterFileState, open: OpenFile): void {
   const unreadable = findUnreadableInMaster(open.text)
   if (unreadable !== undefined) {
     addError(reading, open, unreadable, unreadable)
@@ -87,17 +87,17 @@ function readFile(reading: Reading, open: OpenFile): void {
   for (let entry = entries.next(); entry !== undefined; entry = entries.next()) {
     if (entry.fault !== undefined) addError(reading, open, entry.fault, entry.fault)
     else if (isDirective(entry)) readDirective(reading, open, entry)
-    else readRecord(reading, open, entry)
+    else readMasterRecord(reading, open, entry)
   }
 }
 
-function readDirective(reading: Reading, open: OpenFile, entry: Entry): void {
+function readDirective(reading: MasterFileState, open: OpenFile, entry: MasterFileEntry): void {
   const read = DIRECTIVES[entry.words[0]!.text.toUpperCase()] ?? refuseDirective
   read(reading, open, entry)
 }
 
 /** Reads the file of an $INCLUDE. The including file keeps its origin and owner (RFC 1035 section 5.1). */
-function includeFile(reading: Reading, open: OpenFile, entry: Entry): void {
+function includeFile(reading: MasterFileState, open: OpenFile, entry: MasterFileEntry): void {
   const request = readInclude(reading, open, entry)
   if (request === undefined) return
   const path = request.path.text.replace(/\\(.)/g, '$1')
@@ -114,16 +114,17 @@ function includeFile(reading: Reading, open: OpenFile, entry: Entry): void {
   } else readFile(reading, openFile(found, request.origin, open))
 }
 
-const DIRECTIVES: Readonly<Record<string, (reading: Reading, open: OpenFile, entry: Entry) => void>> = {
-  $ORIGIN: readOrigin,
-  $TTL: readDefaultTtl,
-  $INCLUDE: includeFile,
-  $GENERATE: readGenerate,
-  $DATE: readDate,
-}
+const DIRECTIVES: Readonly<Record<string, (reading: MasterFileState, open: OpenFile, entry: MasterFileEntry) => void>> =
+  {
+    $ORIGIN: readOrigin,
+    $TTL: readDefaultTtl,
+    $INCLUDE: includeFile,
+    $GENERATE: readGenerate,
+    $DATE: readDate,
+  }
 
 /** Warns once if the file is an export of Cloudflare, which is legal but means something else. */
-function warnOfExport(reading: Reading, open: OpenFile): void {
+function warnOfExport(reading: MasterFileState, open: OpenFile): void {
   if (!/^;; purposes ONLY and MUST be edited/m.test(open.text.slice(0, 1000))) return
   const automatic = /^\S+\s+1\s+IN\s/m.exec(open.text)
   if (automatic === null) return

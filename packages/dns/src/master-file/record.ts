@@ -8,11 +8,11 @@ import { readRdata } from '../rdata/read-rdata.ts'
 import { type Word, Words } from '../rdata/words.ts'
 import { isMetaRtype, RTYPE_MNEMONICS, Rtype, rtypeOf } from '../rtype.ts'
 import { boundTtl } from './directives.ts'
-import type { Entry } from './entries.ts'
-import { addError, addWarning, type OpenFile, type Reading } from './reading.ts'
+import type { MasterFileEntry } from './entries.ts'
+import { addError, addWarning, type MasterFileState, type OpenFile } from './master-file-state.ts'
 
 /** Reads one record: [owner] [TTL] [class] type rdata, with TTL and class in either order. It is kept if it has no errors. */
-export function readRecord(reading: Reading, open: OpenFile, entry: Entry): void {
+export function readMasterRecord(reading: MasterFileState, open: OpenFile, entry: MasterFileEntry): void {
   const { words } = entry
   // dig prints the signature of a transfer among its records.
   if (words[1]?.text === '0' && words[2]?.text === 'ANY' && words[3]?.text === 'TSIG') return
@@ -55,7 +55,7 @@ interface Head {
   readonly rdataAt: number
 }
 
-function readOwner(reading: Reading, open: OpenFile, word: Word): Name | undefined {
+function readOwner(reading: MasterFileState, open: OpenFile, word: Word): Name | undefined {
   const text = reading.toAscii?.(word.text) ?? word.text
   const read = readFileName(text, open.origin)
   open.isOwnerLost = 'problem' in read
@@ -69,7 +69,7 @@ function readOwner(reading: Reading, open: OpenFile, word: Word): Name | undefin
   return read
 }
 
-function lastOwner(reading: Reading, open: OpenFile, entry: Entry): Name | undefined {
+function lastOwner(reading: MasterFileState, open: OpenFile, entry: MasterFileEntry): Name | undefined {
   if (open.owner === undefined && !open.isOwnerLost) {
     addError(reading, open, entry.words[0]!, {
       message: 'the line begins with a blank, which stands for the last owner, but there is none yet',
@@ -80,7 +80,7 @@ function lastOwner(reading: Reading, open: OpenFile, entry: Entry): Name | undef
 }
 
 /** Reads TTL, class and type; undefined after an error. */
-function readHead(reading: Reading, open: OpenFile, entry: Entry): Head | undefined {
+function readHead(reading: MasterFileState, open: OpenFile, entry: MasterFileEntry): Head | undefined {
   const { words } = entry
   let ttl: number | undefined
   let rclass: number | undefined
@@ -118,7 +118,7 @@ function isClassWord(text: string): boolean {
   return /^(?:IN|CH|HS|CLASS[0-9]+)$/i.test(text) && rclassOf(text) !== undefined
 }
 
-function unknownType(entry: Entry, at: number): { message: string; hint?: string } {
+function unknownType(entry: MasterFileEntry, at: number): { message: string; hint?: string } {
   const word = entry.words[at]!
   const message = `unknown type "${word.text}"`
   // In a word of two letters, one changed letter turns any type into another one.
@@ -142,7 +142,7 @@ function unknownType(entry: Entry, at: number): { message: string; hint?: string
  * The TTL of a record without one: $TTL (RFC 2308 section 4), otherwise the last TTL (RFC 1035). As in BIND, the minimum of a first
  * SOA without a TTL becomes $TTL.
  */
-function settleTtl(reading: Reading, head: Head, rdata: Uint8Array): number | undefined {
+function settleTtl(reading: MasterFileState, head: Head, rdata: Uint8Array): number | undefined {
   if (head.ttl !== undefined) {
     reading.lastTtl = head.ttl
     return head.ttl

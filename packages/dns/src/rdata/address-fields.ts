@@ -20,7 +20,7 @@ function addressField(length: 4 | 16, otherFamily: string): Field {
       const address = readAddress(text)
       return address?.length === length ? address : undefined
     },
-    print: formatAddress,
+    format: formatAddress,
     hint: (text) => {
       if (readAddress(text) !== undefined) return otherFamily
       return length === 4 && /[a-z]/i.test(text) ? 'did you mean CNAME?' : undefined
@@ -64,7 +64,7 @@ export const addressPrefixList: Field = {
       writer.bytes(masked, 0, used)
     }
   },
-  print: (reader) => {
+  format: (reader) => {
     const items: string[] = []
     while (reader.remaining > 0) {
       const family = reader.u16()
@@ -98,13 +98,13 @@ export const relay: Field = {
     if (form !== undefined) form.read(words, writer)
     else if (word !== undefined) words.refuse(word, 'the type before this word is not known: expected 0 to 3')
   },
-  print: (reader) => (FORMS[reader.octets[reader.start + 1]! & 0x7f] ?? unassigned).print(reader),
+  format: (reader) => (FORMS[reader.octets[reader.start + 1]! & 0x7f] ?? unassigned).format(reader),
 }
 
 /** A type that is not registered yet: octets without a text form. */
-const unassigned: Pick<Field, 'parse' | 'print'> = {
+const unassigned: Pick<Field, 'parse' | 'format'> = {
   parse: (reader, writer) => writer.bytes(reader.take(reader.remaining)),
-  print: () => '',
+  format: () => '',
 }
 
 const nothing: Field = {
@@ -113,7 +113,7 @@ const nothing: Field = {
     const word = words.next('a dot')
     if (word !== undefined && word.text !== '.') words.invalid(word, 'gateway of type 0', 'a dot')
   },
-  print: () => '.',
+  format: () => '.',
 }
 
 const FORMS: readonly Field[] = [nothing, ipv4, ipv6, plainName]
@@ -125,7 +125,7 @@ export const relayType: Field = {
     const discovery = words.number('discovery bit', 1)
     writer.u8((discovery << 7) | words.number('relay type', 127))
   },
-  print: (reader: Reader) => {
+  format: (reader: Reader) => {
     const octet = reader.u8()
     return `${octet >> 7} ${octet & 0x7f}`
   },

@@ -16,7 +16,7 @@ export interface Field {
   /** Reads the field from presentation format to wire format; refuses an invalid word. */
   read(words: Words, writer: Writer): void
   /** Formats the field from uncompressed wire format in presentation format; '' if that is not possible. */
-  print(reader: Reader): string
+  format(reader: Reader): string
 }
 
 /** The last field of a record with a digest: `lengths` has the octets of the digest by its type, which is the octet before it. */
@@ -45,9 +45,9 @@ function checked(
 ): Field {
   return {
     ...field,
-    print: (reader) => {
+    format: (reader) => {
       const start = reader.position
-      const text = field.print(reader)
+      const text = field.format(reader)
       const octets = reader.octets.subarray(start, reader.position)
       if (expect(octets, reader.octets[start - 1]!) !== undefined) reader.fail()
       return text

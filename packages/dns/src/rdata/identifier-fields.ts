@@ -3,7 +3,7 @@ import type { Reader } from '../reader.ts'
 import { formatBase32Hex, formatHex, readBase32Hex, readBase64, readHex } from './base-encodings.ts'
 import type { Field } from './field.ts'
 import { plainName } from './name-fields.ts'
-import { counted, takeCounted, wordField } from './word-field.ts'
+import { takeCounted, withLengthOctet, wordField } from './word-field.ts'
 
 /** A MAC address, RFC 7043: `00-00-5e-00-53-2a`, of 6 or 8 octets. */
 export function eui(length: 6 | 8): Field {
@@ -32,7 +32,7 @@ function hexGroups({ what, length, digits, separator }: HexGroups): Field {
       const isWhole = groups.length === count && groups.every((group) => group.length > 0 && group.length <= digits)
       return isWhole ? readHex(groups.map((group) => group.padStart(digits, '0')).join('')) : undefined
     },
-    print: (octets) =>
+    format: (octets) =>
       (
         formatHex(octets)
           .toLowerCase()
@@ -47,7 +47,7 @@ export const nsap: Field = wordField({
   expected: '0x and hexadecimal digits',
   take: takeRest,
   read: (text) => (/^0x[0-9a-f.]+$/i.test(text) ? readHex(text.slice(2).replaceAll('.', '')) : undefined),
-  print: (octets) => `0x${formatHex(octets).toLowerCase()}`,
+  format: (octets) => `0x${formatHex(octets).toLowerCase()}`,
 })
 
 /** An ATM address (ATM Name System 2.0, section 5.2): `+` and digits of E.164, or hexadecimal digits of an end system. */
@@ -61,7 +61,7 @@ export const atma: Field = wordField({
     const octets = readHex(digits)
     return octets === undefined || octets.length === 0 ? undefined : Uint8Array.of(0, ...octets)
   },
-  print: ([format, ...address]) =>
+  format: ([format, ...address]) =>
     format === 1 ? `+${String.fromCharCode(...address)}` : formatHex(Uint8Array.from(address)).toLowerCase(),
 })
 
@@ -84,7 +84,7 @@ export const u64: Field = wordField({
     }
     return octets
   },
-  print: (octets) => {
+  format: (octets) => {
     let digits = ''
     const rest = octets.slice()
     do {
@@ -106,9 +106,9 @@ export const salt: Field = wordField({
   take: takeCounted,
   read: (text) => {
     const octets = text === '-' ? new Uint8Array(0) : readHex(text)
-    return octets === undefined || octets.length > 255 ? undefined : counted(octets)
+    return octets === undefined || octets.length > 255 ? undefined : withLengthOctet(octets)
   },
-  print: (octets) => formatHex(octets.subarray(1)) || '-',
+  format: (octets) => formatHex(octets.subarray(1)) || '-',
 })
 
 /** The next hashed owner of NSEC3, RFC 5155 section 3.3: base 32 with the digits of hexadecimal numbers first. */
@@ -118,9 +118,9 @@ export const hashedOwner: Field = wordField({
   take: takeCounted,
   read: (text) => {
     const octets = readBase32Hex(text)
-    return octets === undefined || octets.length === 0 ? undefined : counted(octets)
+    return octets === undefined || octets.length === 0 ? undefined : withLengthOctet(octets)
   },
-  print: (octets) => formatBase32Hex(octets.subarray(1)),
+  format: (octets) => formatBase32Hex(octets.subarray(1)),
 })
 
 function takeRest(reader: Reader): Uint8Array {
@@ -159,7 +159,7 @@ export const hostIdentity: Field = {
       while (!words.atEnd) plainName.read(words, writer)
     }
   },
-  print: (reader) => {
+  format: (reader) => {
     const tagLength = reader.u8()
     const algorithm = reader.u8()
     const keyLength = reader.u16()

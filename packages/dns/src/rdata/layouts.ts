@@ -151,6 +151,6 @@ const LAYOUTS: Readonly<Record<number, readonly Field[]>> = {
 }
 
 /** The rdata fields of a type; undefined for a type whose rdata is treated as plain octets. */
-export function layoutOf(rtype: number): readonly Field[] | undefined {
+export function rdataLayout(rtype: number): readonly Field[] | undefined {
   return LAYOUTS[rtype]
 }

@@ -25,7 +25,7 @@ export const location: Field = {
     writer.u32(EQUATOR + longitude)
     writer.u32(altitude + SEA_LEVEL)
   },
-  print: (reader) => {
+  format: (reader) => {
     reader.u8()
     const sizes = [reader.u8(), reader.u8(), reader.u8()].map((octet) =>
       formatMetres((octet >> 4) * 10 ** (octet & 15)),

@@ -16,14 +16,14 @@ export const name: Field = {
     writeName(reader, writer, nameCase === 'folded' ? foldName(parsed) : parsed)
   },
   read: readField,
-  print: (reader) => formatName(reader.name()),
+  format: (reader) => formatName(reader.name()),
 }
 
 /** A name that is never compressed and keeps its case even in canonical form: NSEC, SVCB (RFC 6840 section 5.1). */
 export const plainName: Field = {
   parse: (reader: Reader, writer: Writer, _nameCase: NameCase) => writeName(reader, writer, reader.plainName()),
   read: readField,
-  print: (reader) => formatName(reader.plainName()),
+  format: (reader) => formatName(reader.plainName()),
 }
 
 function writeName(reader: Reader, writer: Writer, parsed: Name): void {

@@ -8,7 +8,7 @@ export function u8(what: string): Field {
   return {
     parse: (reader, writer) => writer.u8(reader.u8()),
     read: (words, writer) => writer.u8(words.number(what, 0xff)),
-    print: (reader) => String(reader.u8()),
+    format: (reader) => String(reader.u8()),
   }
 }
 
@@ -17,7 +17,7 @@ export function u16(what: string): Field {
   return {
     parse: (reader, writer) => writer.u16(reader.u16()),
     read: (words, writer) => writer.u16(words.number(what, 0xffff)),
-    print: (reader) => String(reader.u16()),
+    format: (reader) => String(reader.u16()),
   }
 }
 
@@ -26,7 +26,7 @@ export function u32(what: string): Field {
   return {
     parse: (reader, writer) => writer.u32(reader.u32()),
     read: (words, writer) => writer.u32(words.number(what, 0xffffffff)),
-    print: (reader) => String(reader.u32()),
+    format: (reader) => String(reader.u32()),
   }
 }
 
@@ -41,7 +41,7 @@ export function period(what: string): Field {
       if (seconds === undefined || seconds > 0xffffffff) words.invalid(word, what, PERIOD)
       else writer.u32(seconds)
     },
-    print: (reader) => String(reader.u32()),
+    format: (reader) => String(reader.u32()),
   }
 }
 
@@ -58,7 +58,7 @@ export const rtype: Field = {
     if (covered === undefined) words.invalid(word, 'type', 'one such as A or TYPE1')
     else writer.u16(covered)
   },
-  print: (reader) => formatRtype(reader.u16()),
+  format: (reader) => formatRtype(reader.u16()),
 }
 
 /** A number that may be written by its mnemonic, and is printed as a number. */
@@ -183,7 +183,7 @@ export function timestamp(what: string): Field {
       if (seconds === undefined) words.invalid(word, what, 'YYYYMMDDHHmmSS in UTC')
       else writer.u32(seconds)
     },
-    print: (reader) => new Date(reader.u32() * 1000).toISOString().replace(/[-:T]|\..*$/g, ''),
+    format: (reader) => new Date(reader.u32() * 1000).toISOString().replace(/[-:T]|\..*$/g, ''),
   }
 }
 

@@ -25,7 +25,7 @@ export const wellKnownServices: Field = {
     }
     writer.bytes(bitsOf(ports))
   },
-  print: (reader) => [reader.u8(), ...numbersOf(reader)].join(' '),
+  format: (reader) => [reader.u8(), ...numbersOf(reader)].join(' '),
 }
 
 /** IP protocols by their names in /etc/protocols. */
@@ -50,7 +50,7 @@ export const oldTypeBitmap: Field = {
   mayBeEmpty: true,
   parse: (reader, writer) => writer.bytes(reader.take(Math.min(16, reader.remaining))),
   read: (words, writer) => writer.bytes(bitsOf(readRtypes(words, 127))),
-  print: (reader) => numbersOf(reader).map(formatRtype).join(' '),
+  format: (reader) => numbersOf(reader).map(formatRtype).join(' '),
 }
 
 /** One bit for each number, starting at the highest bit; no longer than the largest number needs. */
@@ -87,14 +87,14 @@ export const a6: Field = {
     }
     if (length > 0) name.read(words, writer)
   },
-  print: (reader) => {
+  format: (reader) => {
     const length = reader.u8()
     const address = new Uint8Array(16)
     address.set(reader.take(16 - (length >> 3)), length >> 3)
     return [
       length,
       ...(length < 128 ? [formatAddress(address)] : []),
-      ...(length > 0 ? [name.print(reader)] : []),
+      ...(length > 0 ? [name.format(reader)] : []),
     ].join(' ')
   },
 }

@@ -3,12 +3,12 @@ import type { Field } from './field.ts'
 
 /** All octets to the end in hexadecimal, which may be split by blanks: digests, fingerprints. */
 export function hex(what: string): Field {
-  return restField(what, 'hexadecimal digits, two for each octet', { decode: readHex, print: formatHex })
+  return restField(what, 'hexadecimal digits, two for each octet', { decode: readHex, format: formatHex })
 }
 
 /** All octets to the end in base 64, which may be split by blanks: keys, signatures. */
 export function base64(what: string): Field {
-  return restField(what, 'base 64 with its padding', { decode: readBase64, print: (octets) => octets.toBase64() })
+  return restField(what, 'base 64 with its padding', { decode: readBase64, format: (octets) => octets.toBase64() })
 }
 
 /** A last field that may be missing: the key of a KEY without one, or of IPSECKEY. */
@@ -21,25 +21,25 @@ export function optional(some: Field): Field {
     read: (words, writer) => {
       if (!words.atEnd) some.read(words, writer)
     },
-    print: some.print,
+    format: some.format,
   }
 }
 
 /** The data of DOA: base 64, or `-` for no octets. */
 export const base64OrDash: Field = restField('data', 'base 64 with its padding, or -', {
   decode: (text) => (text === '-' ? new Uint8Array(0) : readBase64(text)),
-  print: (octets) => octets.toBase64() || '-',
+  format: (octets) => octets.toBase64() || '-',
   least: 0,
 })
 
 interface RestForm {
   decode(text: string): Uint8Array | undefined
-  print(octets: Uint8Array): string
+  format(octets: Uint8Array): string
   /** Minimum number of octets. */
   readonly least?: number
 }
 
-function restField(what: string, expected: string, { decode, print, least = 1 }: RestForm): Field {
+function restField(what: string, expected: string, { decode, format, least = 1 }: RestForm): Field {
   return {
     parse: (reader, writer) => {
       if (reader.remaining < least) reader.fail()
@@ -54,6 +54,6 @@ function restField(what: string, expected: string, { decode, print, least = 1 }:
       if (octets === undefined || octets.length < least) words.invalid(first, what, expected)
       else writer.bytes(octets)
     },
-    print: (reader) => print(reader.take(reader.remaining)),
+    format: (reader) => format(reader.take(reader.remaining)),
   }
 }

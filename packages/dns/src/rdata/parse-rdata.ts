@@ -2,7 +2,7 @@ import { Reader } from '../reader.ts'
 import { Rtype } from '../rtype.ts'
 import { Writer } from '../writer.ts'
 import type { NameCase } from './field.ts'
-import { layoutOf } from './layouts.ts'
+import { rdataLayout } from './layouts.ts'
 import { name } from './name-fields.ts'
 
 /** The longest rdata. RDLENGTH has 16 bits. */
@@ -14,7 +14,7 @@ export const RDATA_OCTETS_MAX = 0xffff
  * octets that is overwritten.
  */
 export function parseRdata(reader: Reader, rtype: number, length: number, scratch: Writer): Uint8Array {
-  const fields = layoutOf(rtype)
+  const fields = rdataLayout(rtype)
   if (fields === undefined) return reader.take(length)
   const inner = new Reader(reader.octets, reader.start, reader.position + length)
   inner.position = reader.position
@@ -38,12 +38,12 @@ export function isRdata(rtype: number, rdata: Uint8Array): boolean {
  * their canonical rdata are equal.
  */
 export function canonicalRdata(rtype: number, rdata: Uint8Array): Uint8Array {
-  if (layoutOf(rtype)?.includes(name) !== true && rtype !== Rtype.A6) return rdata
+  if (rdataLayout(rtype)?.includes(name) !== true && rtype !== Rtype.A6) return rdata
   return copyRdata(rtype, rdata, 'folded') ?? rdata
 }
 
 function copyRdata(rtype: number, rdata: Uint8Array, nameCase: NameCase): Uint8Array | undefined {
-  const fields = layoutOf(rtype)
+  const fields = rdataLayout(rtype)
   if (fields === undefined) return rdata.length <= RDATA_OCTETS_MAX ? rdata : undefined
   const reader = new Reader(rdata)
   const writer = new Writer(new Uint8Array(rdata.length))

@@ -1,15 +1,15 @@
 import fc from 'fast-check'
+import { formatRr } from '../format-rr.ts'
 import { readMasterFile } from '../master-file/read-master-file.ts'
 import type { Name } from '../name.ts'
 import { formatName, readName } from '../name-text.ts'
-import { formatRr } from '../print-rr.ts'
 import { Reader } from '../reader.ts'
 import { formatRtype, Rtype, rtypeOf } from '../rtype.ts'
 import { anyName, anyRdata, anyRr } from '../testing/dns.ts'
 import { Writer } from '../writer.ts'
+import { formatRdata } from './format-rdata.ts'
 import { nameInRdata } from './name-in-rdata.ts'
 import { canonicalRdata, isRdata, parseRdata } from './parse-rdata.ts'
-import { formatRdata } from './print-rdata.ts'
 
 const origin = readName('example.') as Name
 

@@ -1,7 +1,7 @@
 import { formatRtype } from '../rtype.ts'
 import type { Writer } from '../writer.ts'
 import { readHex } from './base-encodings.ts'
-import { layoutOf } from './layouts.ts'
+import { rdataLayout } from './layouts.ts'
 import { isRdata } from './parse-rdata.ts'
 import type { Words } from './words.ts'
 
@@ -13,7 +13,7 @@ import type { Words } from './words.ts'
 export function readRdata(words: Words, rtype: number, scratch: Writer): Uint8Array {
   scratch.rollback(0)
   const first = words.peek()
-  const fields = layoutOf(rtype)
+  const fields = rdataLayout(rtype)
   if (first?.text === '\\#' && !first.quoted) readUnknown(words, rtype, scratch)
   else if (fields !== undefined) for (const field of fields) field.read(words, scratch)
   else if (first === undefined) words.next('rdata')

@@ -26,6 +26,6 @@ export function readSoaTimes(text: string): SoaTimes | undefined {
 }
 
 /** Whether a serial is later than another. Serial numbers wrap around (RFC 1982 3.2). */
-export function isNewer(one: number, other: number): boolean {
-  return one !== other && (one - other) >>> 0 < 0x80000000
+export function isNewerSerial(serial: number, other: number): boolean {
+  return serial !== other && (serial - other) >>> 0 < 0x80000000
 }

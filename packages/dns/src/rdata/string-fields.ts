@@ -8,7 +8,7 @@ import type { Word, Words } from './words.ts'
 export const string: Field = {
   parse: parseString,
   read: readString,
-  print: (reader) => formatQuoted(reader.take(reader.u8())),
+  format: (reader) => formatQuoted(reader.take(reader.u8())),
 }
 
 /** One or more character-strings, to the end: TXT. */
@@ -25,7 +25,7 @@ export const strings: Field = {
     } while (!words.atEnd)
     warnOfMissingQuotes(words, written)
   },
-  print: (reader) => {
+  format: (reader) => {
     const texts: string[] = []
     while (reader.remaining > 0) texts.push(formatQuoted(reader.take(reader.u8())))
     return texts.join(' ')
@@ -45,7 +45,7 @@ export const tag: Field = {
         Array.from(word.text, (character) => character.charCodeAt(0)),
       )
   },
-  print: (reader) => {
+  format: (reader) => {
     const text = String.fromCharCode(...reader.take(reader.u8()))
     return TAG.test(text) ? text : ''
   },
@@ -59,7 +59,7 @@ export function longString(what: string): Field {
       const octets = nextOctets(words, what)
       if (octets !== undefined) writer.bytes(Uint8Array.from(octets))
     },
-    print: (reader) => formatQuoted(reader.take(reader.remaining)),
+    format: (reader) => formatQuoted(reader.take(reader.remaining)),
   }
 }
 

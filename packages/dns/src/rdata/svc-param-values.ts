@@ -9,7 +9,7 @@ export interface SvcParamForm {
   /** The value in wire format; a string if it is invalid: the problem. */
   read(text: readonly number[]): Uint8Array | string
   /** Formats a value; undefined if `read` would refuse the text. */
-  print(value: Uint8Array): string | undefined
+  format(value: Uint8Array): string | undefined
   isWellFormed(value: Uint8Array): boolean
 }
 
@@ -39,11 +39,11 @@ export function svcParamKeyOf(text: string): number | undefined {
 
 /** The mnemonic of a key, or `key123`. */
 export function formatSvcParamKey(key: number): string {
-  return formOf(key)?.mnemonic ?? `key${key}`
+  return svcParamFormOf(key)?.mnemonic ?? `key${key}`
 }
 
 /** The form of a key's values; undefined for an unknown key. */
-export function formOf(key: number): SvcParamForm | undefined {
+export function svcParamFormOf(key: number): SvcParamForm | undefined {
   return SVC_PARAM_FORMS.find((form) => form.key === key)
 }
 
@@ -60,7 +60,7 @@ const mandatory: SvcParamForm = {
     }
     return Uint8Array.from(keys.sort((a, b) => a - b).flatMap((key) => [key >> 8, key & 0xff]))
   },
-  print: (value) => mandatoryKeys(value).map(formatSvcParamKey).join(','),
+  format: (value) => mandatoryKeys(value).map(formatSvcParamKey).join(','),
   isWellFormed: (value) => {
     const keys = mandatoryKeys(value)
     return (
@@ -91,7 +91,7 @@ const alpn: SvcParamForm = {
     }
     return Uint8Array.from(value)
   },
-  print: (value) => {
+  format: (value) => {
     const list: number[] = []
     for (const id of protocolIds(value)) {
       if (list.length > 0) list.push(COMMA)
@@ -115,7 +115,7 @@ const port: SvcParamForm = {
       return `invalid port "${digits}": expected a number from 0 to 65535`
     return Uint8Array.of(Number(digits) >> 8, Number(digits))
   },
-  print: (value) => String((value[0]! << 8) | value[1]!),
+  format: (value) => String((value[0]! << 8) | value[1]!),
   isWellFormed: (value) => value.length === 2,
 }
 
@@ -123,7 +123,7 @@ const ech: SvcParamForm = {
   key: SvcParamKey.ECH,
   mnemonic: 'ech',
   read: (text) => readBase64(asText(text)) ?? 'expected base 64',
-  print: (value) => (value.length === 0 ? '' : `"${value.toBase64()}"`),
+  format: (value) => (value.length === 0 ? '' : `"${value.toBase64()}"`),
   // BIND also serves an empty one.
   isWellFormed: () => true,
 }
@@ -135,7 +135,7 @@ const dohpath: SvcParamForm = {
     DOH_TEMPLATE.test(asText(text))
       ? Uint8Array.from(text)
       : 'expected a path with the variable dns, such as /dns-query{?dns}',
-  print: (value) => (DOH_TEMPLATE.test(asText([...value])) ? formatQuoted(value) : undefined),
+  format: (value) => (DOH_TEMPLATE.test(asText([...value])) ? formatQuoted(value) : undefined),
   isWellFormed: (value) => value.length > 0,
 }
 
@@ -146,7 +146,7 @@ const noDefaultAlpn: SvcParamForm = {
   key: SvcParamKey.NO_DEFAULT_ALPN,
   mnemonic: 'no-default-alpn',
   read: (text) => (text.length === 0 ? new Uint8Array(0) : 'it takes no value'),
-  print: () => '',
+  format: () => '',
   isWellFormed: (value) => value.length === 0,
 }
 
@@ -163,7 +163,7 @@ function addressHint(key: number, mnemonic: string, octets: 4 | 16): SvcParamFor
       }
       return Uint8Array.from(value)
     },
-    print: (value) => {
+    format: (value) => {
       const addresses: string[] = []
       for (let i = 0; i < value.length; i += octets) addresses.push(formatAddress(value.subarray(i, i + octets)))
       return addresses.join(',')

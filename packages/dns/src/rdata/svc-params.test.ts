@@ -2,8 +2,8 @@ import { readMasterFile } from '../master-file/read-master-file.ts'
 import { ROOT } from '../name.ts'
 import { Rtype } from '../rtype.ts'
 import { readHex } from './base-encodings.ts'
+import { formatRdata } from './format-rdata.ts'
 import { isRdata } from './parse-rdata.ts'
-import { formatRdata } from './print-rdata.ts'
 
 function read(rdata: string): Uint8Array | string {
   const { records, problems } = readMasterFile({ file: 'z', text: `example.com. 1 SVCB ${rdata}`, origin: ROOT })

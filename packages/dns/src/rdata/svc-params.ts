@@ -1,6 +1,6 @@
 import { formatQuoted, readOctets } from '../character-string.ts'
 import type { Field } from './field.ts'
-import { formatSvcParamKey, formOf, mandatoryKeys, SvcParamKey, svcParamKeyOf } from './svc-param-values.ts'
+import { formatSvcParamKey, mandatoryKeys, SvcParamKey, svcParamFormOf, svcParamKeyOf } from './svc-param-values.ts'
 import type { Words } from './words.ts'
 
 /**
@@ -15,7 +15,7 @@ export const svcParams: Field = {
     while (reader.remaining > 0) {
       const key = reader.u16()
       const value = reader.take(reader.u16())
-      if (key <= last || formOf(key)?.isWellFormed(value) === false) reader.fail()
+      if (key <= last || svcParamFormOf(key)?.isWellFormed(value) === false) reader.fail()
       if (reader.short) return
       last = key
       values.set(key, value)
@@ -42,13 +42,13 @@ export const svcParams: Field = {
       writer.bytes(value)
     }
   },
-  print: (reader) => {
+  format: (reader) => {
     const texts: string[] = []
     while (reader.remaining > 0) {
       const key = reader.u16()
       const value = reader.take(reader.u16())
-      const form = formOf(key)
-      const text = form === undefined ? (value.length === 0 ? '' : formatQuoted(value)) : form.print(value)
+      const form = svcParamFormOf(key)
+      const text = form === undefined ? (value.length === 0 ? '' : formatQuoted(value)) : form.format(value)
       if (text === undefined) reader.fail()
       texts.push(text === '' ? formatSvcParamKey(key) : `${formatSvcParamKey(key)}=${text}`)
     }
@@ -82,7 +82,7 @@ function readParam(words: Words, values: Map<number, Uint8Array>): void {
  * received one.
  */
 function readValue(key: number, mnemonic: string, text: readonly number[]): Uint8Array | string {
-  const form = formOf(key)
+  const form = svcParamFormOf(key)
   const value = form === undefined || form.mnemonic !== mnemonic.toLowerCase() ? Uint8Array.from(text) : form.read(text)
   if (typeof value === 'string') return value
   return form?.isWellFormed(value) === false ? 'the value is missing or malformed' : value

@@ -22,7 +22,7 @@ export const typeBitmap: Field = {
     }
   },
   read: (words, writer) => composeTypeBitmap(writer, readRtypes(words, 0xffff)),
-  print: (reader) => parseTypeBitmap(reader).map(formatRtype).join(' '),
+  format: (reader) => parseTypeBitmap(reader).map(formatRtype).join(' '),
 }
 
 /** Reads all remaining words as types, none above `max`. Old zones have plain numbers. */

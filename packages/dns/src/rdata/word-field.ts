@@ -11,7 +11,7 @@ export interface WordForm {
   take(reader: Reader): Uint8Array
   /** Converts the word to octets; undefined if it is invalid. */
   read(text: string): Uint8Array | undefined
-  print(octets: Uint8Array): string
+  format(octets: Uint8Array): string
   /** A hint for an invalid word: what may have been meant. */
   hint?(text: string): string | undefined
 }
@@ -30,16 +30,16 @@ export function wordField(form: WordForm): Field {
       if (octets === undefined) words.invalid(word, form.what, form.expected, form.hint?.(word.text))
       else writer.bytes(octets)
     },
-    print: (reader) => form.print(form.take(reader)),
+    format: (reader) => form.format(form.take(reader)),
   }
 }
 
 /** Reads one octet with a length, and that many octets. */
 export function takeCounted(reader: Reader): Uint8Array {
-  return counted(reader.take(reader.u8()))
+  return withLengthOctet(reader.take(reader.u8()))
 }
 
 /** The octets with their length in front. */
-export function counted(octets: Uint8Array): Uint8Array {
+export function withLengthOctet(octets: Uint8Array): Uint8Array {
   return Uint8Array.of(octets.length, ...octets)
 }

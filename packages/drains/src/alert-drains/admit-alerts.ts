@@ -4,7 +4,7 @@ import { findExcess, touchedBy } from '@windrose/core'
 import { indexServices } from '@windrose/snapshot'
 import type { TimeSlice } from '@windrose/system'
 import { formatOverrideTarget, printableText } from '@windrose/text'
-import { knownNames, readKnownTarget, type TargetNames } from '@windrose/what-if'
+import { listTargetNames, readKnownTarget, type TargetNames } from '@windrose/what-if'
 import type { AdmittedAlerts, RefusedAlerts, TargetAlerts } from './apply-notification.ts'
 import type { SentAlert } from './read-notification.ts'
 
@@ -22,7 +22,7 @@ export async function admitAlerts(
   configuration: Configuration,
   slice: TimeSlice,
 ): Promise<Pick<AdmittedAlerts, 'firing' | 'ends'> & { readonly refused: readonly RefusedAlerts[] }> {
-  const known = knownNames(configuration)
+  const known = listTargetNames(configuration)
   const firing = new Map<string, TargetAlerts>()
   const ends = new Map<string, number>()
   const byText = new Map<string, TargetAlerts | Refused>()
@@ -43,7 +43,7 @@ export async function admitAlerts(
     if (slice.isOver) await slice.next()
     const text = target || usual
     if (isFiring && !byText.has(text)) byText.set(text, admit(text))
-    const key = keyOf(author, text, labels)
+    const key = alertKey(author, text, labels)
     if (isFiring) byText.get(text)!.alerts.push({ ...alert, key })
     else ends.set(key, Math.max(alert.end, ends.get(key) ?? 0))
   }
@@ -52,7 +52,7 @@ export async function admitAlerts(
     ends,
     refused: byText
       .values()
-      .filter((one) => 'problem' in one)
+      .filter((result) => 'problem' in result)
       .toArray(),
   }
 }
@@ -60,7 +60,7 @@ export async function admitAlerts(
 type Refused = Omit<RefusedAlerts, 'alerts'> & Pick<TargetAlerts, 'alerts'>
 
 /** The key of an alert, which is the same on every server. Saved drains have it, so the text must not change. */
-function keyOf(author: string, target: string, labels: string): string {
+function alertKey(author: string, target: string, labels: string): string {
   const text = `[${JSON.stringify(author)},${JSON.stringify(target)},${labels}]`
   return hash('sha256', text, 'hex').slice(0, 12)
 }

@@ -65,7 +65,7 @@ describe('the webhook', () => {
 
   test('an alert without a valid target is refused, and does not stop the others', async () => {
     const wrong = [alert('firing', 'A'), alert('firing', 'B', 'ams'), alert('firing', 'C', 'fra\n')]
-    for (const one of wrong) expect((await send([one])).status).toBe(400)
+    for (const invalid of wrong) expect((await send([invalid])).status).toBe(400)
     expect(await send([...wrong, alert('firing', 'D', 'fra')])).toMatchObject({
       status: 200,
       refused: [{ alert: 'A' }, { alert: 'B' }, { alert: 'C' }],
@@ -102,20 +102,30 @@ describe('the webhook', () => {
     expect(drains()).toEqual([])
   })
 
-  const one = JSON.stringify(alert('firing', 'A', 'fra'))
+  const serialized = JSON.stringify(alert('firing', 'A', 'fra'))
   test.each([
     ['is empty', '', 400, 'the body is empty'],
-    ['is cut short', `{"alerts": [${one}, {"status"`, 400, 'not JSON'],
+    ['is cut short', `{"alerts": [${serialized}, {"status"`, 400, 'not JSON'],
     ['has no alerts', '{}', 400, 'alerts missing'],
     [
       'has a wrong alert',
-      `{"alerts": [${one}, {"status": "on"}]}`,
+      `{"alerts": [${serialized}, {"status": "on"}]}`,
       400,
       'alerts[1]: invalid status "on": expected firing',
     ],
-    ['has a number for an alert', `{"alerts": [${one}, 0]}`, 400, 'alerts[1]: expected an object'],
-    ['has a huge alert', `{"alerts": [${one}, {"a": "${'a'.repeat(2 ** 20)}"}]}`, 413, 'alert 2 is larger than 1 MiB'],
-    ['is huge without its alerts', `{"alerts": [${one}], "a": "${'a'.repeat(2 ** 20)}"}`, 413, 'without its alerts'],
+    ['has a number for an alert', `{"alerts": [${serialized}, 0]}`, 400, 'alerts[1]: expected an object'],
+    [
+      'has a huge alert',
+      `{"alerts": [${serialized}, {"a": "${'a'.repeat(2 ** 20)}"}]}`,
+      413,
+      'alert 2 is larger than 1 MiB',
+    ],
+    [
+      'is huge without its alerts',
+      `{"alerts": [${serialized}], "a": "${'a'.repeat(2 ** 20)}"}`,
+      413,
+      'without its alerts',
+    ],
   ])('a notification that %s is refused, and drains nothing', async (_, body, status, detail) => {
     expect(await send(body)).toMatchObject({ status, detail: expect.stringContaining(detail) })
     expect(drains()).toEqual([])

@@ -1,6 +1,14 @@
 import type { AlertsBody, ParsedInput } from '@windrose/api'
 import type { Server } from '@windrose/core'
-import { ApiError, addRoute, authorOf, type Call, logCleared, logMade, printOverride } from '@windrose/core'
+import {
+  ApiError,
+  addRoute,
+  authorOf,
+  type Call,
+  logOverrideCleared,
+  logOverrideMade,
+  toOverrideBody,
+} from '@windrose/core'
 import { ALERT_ENDS_MAX } from '@windrose/fleet'
 import { TimeSlice } from '@windrose/system'
 import { admitAlerts } from './admit-alerts.ts'
@@ -46,8 +54,8 @@ async function answer(
     if (count === sent.length) throw new ApiError(first.status, message)
   }
   return {
-    made: change.made.map(printOverride),
-    cleared: change.cleared.map(({ override }) => printOverride(override)),
+    made: change.made.map(toOverrideBody),
+    cleared: change.cleared.map(({ override }) => toOverrideBody(override)),
     refused: refused
       .flatMap(({ alerts, problem }) => alerts.map(({ name }) => ({ alert: name, problem })))
       .slice(0, LISTED_MAX),
@@ -61,8 +69,8 @@ async function commitDrains({ fleet, log }: Server, { made, cleared }: DrainChan
   if (made.length + cleared.length === 0) return
   const clearings = cleared.map(({ override: _, ...clearing }) => clearing)
   await fleet.change(fleet.overrides, { made, cleared: clearings, isForDuration: true })
-  for (const override of made) logMade(log, override)
-  for (const { override, by } of cleared) logCleared(log, override, by)
+  for (const override of made) logOverrideMade(log, override)
+  for (const { override, by } of cleared) logOverrideCleared(log, override, by)
 }
 
 /** Shares the ends in a notification: their starts may have gone to a server that this one does not hear. */
@@ -77,7 +85,7 @@ function commitEnds({ fleet, host }: Server, { author, forMs, ends }: AdmittedAl
 }
 
 function knownEnds({ fleet }: Server): KnownEnds {
-  return new Map(fleet.resolved.inForce.map((one) => [one.key, one]))
+  return new Map(fleet.resolved.inForce.map((end) => [end.key, end]))
 }
 
 /** Reconciles the drains of alerts after each change of the overrides or of the ends. */

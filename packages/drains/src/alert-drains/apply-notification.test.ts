@@ -8,7 +8,7 @@ const HOUR = 3_600_000
 const FRA = { kind: 'site', site: 'fra' }
 const alert = (name = 'A', start = 1000, end = start) => ({ key: name, name, summary: '', start, end })
 const many = (count, from = 0) => Array.from({ length: count }, (_, i) => alert(`A${from + i}`))
-const byId = (list) => new Map(list.map((one) => [one.id, one]))
+const byId = (list) => new Map(list.map((entry) => [entry.id, entry]))
 const merge = (set, more, timeMs) => tidyOverrides(mergeSets(set, more), timeMs)
 function commit(set, { made, cleared }, timeMs) {
   return merge(set, { made: byId(made), cleared: byId(cleared.map(({ id, by, at }) => ({ id, by, at }))) }, timeMs)
@@ -143,7 +143,7 @@ test('servers that exchange their drains now and then end with one drain, of exa
       }
       for (const steps of rounds) {
         // An end reaches a server that has received the start.
-        for (const { server, name, hears } of new Map(steps.map((one) => [one.name, one])).values()) {
+        for (const { server, name, hears } of new Map(steps.map((step) => [step.name, step])).values()) {
           timeMs += 1000
           const known = firing.get(name)
           if (known === undefined) firing.set(name, alert(name, timeMs))
@@ -183,8 +183,11 @@ test('the ended drains of one caller push out only its own', () => {
     resolved: [alert()],
   })
   for (let round = 0; round < 5; round++) {
-    const targets = many(1000, 1000 * round).map((one) => {
-      return [`site:${one.name}`, { target: { kind: 'site', site: one.name }, isConfigured: false, alerts: [one] }]
+    const targets = many(1000, 1000 * round).map((firing) => {
+      return [
+        `site:${firing.name}`,
+        { target: { kind: 'site', site: firing.name }, isConfigured: false, alerts: [firing] },
+      ]
     })
     const timeMs = (round * HOUR) / 4
     const change = applyNotification(

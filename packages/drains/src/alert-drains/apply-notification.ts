@@ -1,9 +1,16 @@
 import { alertOctets, groupAlertDrains, isProtected } from '@windrose/fleet'
 import type { Override } from '@windrose/overrides'
-import type { GrowingSet } from '@windrose/store'
-import { Usage } from '@windrose/system'
+import type { TwoPhaseSet } from '@windrose/store'
+import { SharedUsage } from '@windrose/system'
 import { formatOverrideTarget, type OverrideTarget } from '@windrose/text'
-import { type Alert, type DrainChange, FIRING_MAX, type KnownEnds, SAMPLE_MAX, TargetDrain } from './target-drain.ts'
+import {
+  type DrainChange,
+  FIRING_MAX,
+  type KnownEnds,
+  type ReceivedAlert,
+  SAMPLE_MAX,
+  TargetDrain,
+} from './target-drain.ts'
 
 /** The alerts of one notification that its caller may send. */
 export interface AdmittedAlerts {
@@ -22,24 +29,24 @@ export interface TargetAlerts {
   readonly target: OverrideTarget
   /** Whether the configuration names the target. There are few of those, unlike patterns, endpoints and hosts of templates. */
   readonly isConfigured: boolean
-  readonly alerts: Alert[]
+  readonly alerts: ReceivedAlert[]
 }
 
 /** Alerts that have changed nothing, for one reason. */
 export interface RefusedAlerts {
-  readonly alerts: readonly Pick<Alert, 'name'>[]
+  readonly alerts: readonly Pick<ReceivedAlert, 'name'>[]
   readonly status: number
   readonly problem: string
 }
 
 /** Turns a notification into drains and their ends: one drain for each target of its caller, which can end no other drain. */
 export function applyNotification(
-  set: GrowingSet<Override>,
+  set: TwoPhaseSet<Override>,
   { author, forMs, isWholeGroup, firing, ends }: AdmittedAlerts,
   timeMs: number,
   known: KnownEnds = new Map(),
 ): DrainChange & { readonly refused: readonly RefusedAlerts[] } {
-  const usage = new Usage()
+  const usage = new SharedUsage()
   const drains = new Map<string, TargetDrain>()
   /** The targets that the caller drains, or did a moment ago. */
   const drained = new Set<string>()
@@ -77,7 +84,7 @@ export function applyNotification(
 }
 
 /** Makes one version of those that servers have made without knowing of each other, or of the end of an alert. */
-export function reconcileDrains(set: GrowingSet<Override>, timeMs: number, known: KnownEnds = new Map()): DrainChange {
+export function reconcileDrains(set: TwoPhaseSet<Override>, timeMs: number, known: KnownEnds = new Map()): DrainChange {
   return join(
     groupAlertDrains(set).flatMap((versions) =>
       versions.length > 1 || known.size > 0

@@ -43,8 +43,8 @@ test('a notification counts until it has been applied, also if its caller has hu
   let finishWork: () => void
   const first = begin(1500, 'impatient')
   const asked = await new Promise((resolve) => {
-    work.mockImplementationOnce((one) => {
-      resolve(one)
+    work.mockImplementationOnce((input) => {
+      resolve(input)
       return new Promise((done) => {
         finishWork = done
       })

@@ -1,14 +1,14 @@
 import type { Readable } from 'node:stream'
-import { ROUTES, readRequest } from '@windrose/api'
+import { parseRequest, ROUTES } from '@windrose/api'
 import { ApiError, authorOf } from '@windrose/core'
-import { type Clock, TimeSlice, Usage } from '@windrose/system'
+import { type Clock, SharedUsage, TimeSlice } from '@windrose/system'
 import { printableText } from '@windrose/text'
 import type { FastifyInstance, FastifyRequest } from 'fastify'
 import { NotificationSplitter } from './split-notification.ts'
-import { type Alert, REASON_MAX } from './target-drain.ts'
+import { REASON_MAX, type ReceivedAlert } from './target-drain.ts'
 
 /** What is kept of an alert while its notification is read. */
-export interface SentAlert extends Omit<Alert, 'key'> {
+export interface SentAlert extends Omit<ReceivedAlert, 'key'> {
   readonly isFiring: boolean
   /** The label `windrose_target`; empty without it. */
   readonly target: string
@@ -22,7 +22,7 @@ export type WithAlerts = <T>(request: FastifyRequest, use: (alerts: readonly Sen
 /** Reads the JSON bodies of a scope as notifications. Callers share `mebibytes` of memory for them. */
 export function parseNotifications(scope: FastifyInstance, clock: Clock, mebibytes = 256): WithAlerts {
   const readings = new WeakMap<FastifyRequest, Reading>()
-  const usage = new Usage()
+  const usage = new SharedUsage()
   const max = mebibytes * 1024 * 1024
   const tooLarge = `the notification has more than ${mebibytes} MiB or ${max / ALERT_OCTETS} alerts: set max_alerts in Alertmanager`
 
@@ -92,8 +92,8 @@ async function readNotification(
   const body = parse(splitter.rest)
   const { alerts: listed } = Object(body) as { readonly alerts?: unknown }
   if (!Array.isArray(listed)) return { body, alerts: [] }
-  const alerts = listed.map((one: unknown, i) => {
-    const alert = cut[(Object(one) as { readonly cut: number }).cut] ?? { problem: 'expected an object' }
+  const alerts = listed.map((sent: unknown, i) => {
+    const alert = cut[(Object(sent) as { readonly cut: number }).cut] ?? { problem: 'expected an object' }
     if ('problem' in alert) throw new ApiError(400, `invalid alerts[${i}]: ${alert.problem}`)
     return alert
   })
@@ -101,7 +101,7 @@ async function readNotification(
 }
 
 function readAlert(sent: unknown): SentAlert | { readonly problem: string } {
-  const read = readRequest(ROUTES['POST /api/v1/alerts'].input.shape.alerts.element, sent as object)
+  const read = parseRequest(ROUTES['POST /api/v1/alerts'].input.shape.alerts.element, sent as object)
   if ('problem' in read) return read
   const { status, labels, annotations, startsAt, endsAt } = read.value
   return {

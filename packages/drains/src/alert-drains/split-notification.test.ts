@@ -9,7 +9,7 @@ function parseInPieces(text: string, size: number) {
   const cut = pieces.map((piece) => JSON.parse(piece))
   const outer = JSON.parse(splitter.rest)
   for (const list of Object.values(Object(outer)).filter(Array.isArray)) {
-    for (const [i, one] of list.entries()) if (one?.constructor === Object) list[i] = cut[one.cut]
+    for (const [i, element] of list.entries()) if (element?.constructor === Object) list[i] = cut[element.cut]
   }
   return outer
 }

@@ -1,11 +1,11 @@
 import { hash } from 'node:crypto'
 import { ALERT_ENDS, alertEndOf } from '@windrose/fleet'
 import type { AlertEnd, FiringAlert, Override } from '@windrose/overrides'
-import { type Clearing, type GrowingSet, isExpired } from '@windrose/store'
+import { type Clearing, isExpired, type TwoPhaseSet } from '@windrose/store'
 import { maxOf } from '@windrose/system'
 
 /** One alert of a notification. Times are in epoch milliseconds, by the clock of its sender. */
-export interface Alert extends Pick<FiringAlert, 'key' | 'start' | 'name'> {
+export interface ReceivedAlert extends Pick<FiringAlert, 'key' | 'start' | 'name'> {
   readonly end: number
   readonly summary: string
 }
@@ -55,7 +55,7 @@ export class TargetDrain {
   constructor(
     owner: Pick<Override, 'author' | 'target'>,
     versions: readonly Override[],
-    clearings: GrowingSet<Override>['cleared'],
+    clearings: TwoPhaseSet<Override>['cleared'],
     timeMs: number,
     ends: KnownEnds,
   ) {
@@ -63,11 +63,11 @@ export class TargetDrain {
     this.#owner = owner
     this.#timeMs = timeMs
     this.#version = Math.max(0, maxOf(versions.map(({ alerts }) => alerts?.version ?? 0))) + 1
-    this.#inForce = versions.filter((one) => !clearings.has(one.id) && !isExpired(one, timeMs))
+    this.#inForce = versions.filter((version) => !clearings.has(version.id) && !isExpired(version, timeMs))
     // Rival versions are joined. A stored drain with version 0 holds one alert of its own, and stays until an alert changes.
     this.#isChanged = this.#inForce.filter(({ alerts }) => alerts?.version !== 0).length > 1
     this.#endedBy = owner.author + ALERT_ENDS.resolved
-    const ended = new Set(versions.flatMap((one) => this.#readEnds(one, clearings.get(one.id))).map(tagOf))
+    const ended = new Set(versions.flatMap((version) => this.#readEnds(version, clearings.get(version.id))).map(tagOf))
     for (const alert of this.#inForce.flatMap(firingOf)) {
       const undrainedBy = this.#undrainedBy.get(idOf(alert))
       this.#endedBy = undrainedBy ?? this.#endedBy
@@ -102,7 +102,11 @@ export class TargetDrain {
    * Renews the alerts that hold the drain, and adds others until `room` of these alerts hold it. `late` are those that were resolved
    * a moment ago: replicas of Alertmanager may arrive out of order. `ignored` found no room, and no other one holds it for them.
    */
-  fire(alerts: readonly Alert[], forMs: number, room: number): Record<'late' | 'ignored', readonly Alert[]> {
+  fire(
+    alerts: readonly ReceivedAlert[],
+    forMs: number,
+    room: number,
+  ): Record<'late' | 'ignored', readonly ReceivedAlert[]> {
     const until = this.#timeMs + forMs
     const sent = new Map(alerts.map((alert) => [idOf(alert), alert]))
     const known = this.#firing
@@ -120,8 +124,8 @@ export class TargetDrain {
       maxOf(alerts.map(({ name }) => times.get(name) ?? NEVER))
     const resolvedAt = lastOf(this.#sample.resolvedAt)
     const undrainedAt = lastOf(this.#sample.undrainedAt)
-    const late: Alert[] = []
-    const left: Alert[] = []
+    const late: ReceivedAlert[] = []
+    const left: ReceivedAlert[] = []
     for (const [id, alert] of sent) {
       const { key, start, name, summary } = alert
       if (this.#summaries.has(id) || this.#undrainedBy.has(id) || start <= undrainedAt) continue

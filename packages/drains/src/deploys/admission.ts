@@ -7,14 +7,14 @@ import { findUnmatched, isOfPlatform, type Override } from '@windrose/overrides'
 import { listInForce } from '@windrose/store'
 import { formatFirst, formatOverrideTarget } from '@windrose/text'
 import { endOverride } from '../overrides/clear-overrides.ts'
-import { type DrainedTarget, readTarget } from '../overrides/obstacles/drained-target.ts'
+import { type DrainedTarget, readDrainedTarget } from '../overrides/obstacles/drained-target.ts'
 import { type DrainQuestion, findObstacles } from '../overrides/obstacles/find-obstacles.ts'
 import type { OverrideReach } from '../overrides/override-reach.ts'
 import type { ExpectedLoad } from './expected-load.ts'
 import type { Renewals } from './renewals.ts'
 
 /** Admits a deploy if it makes no client worse off, on any name server that may still answer (T7). */
-export class Admission {
+export class DeployAdmission {
   readonly #server: Server
   readonly #reach: OverrideReach
   readonly #lost: LostServers
@@ -44,11 +44,11 @@ export class Admission {
     const isLater = ({ deploy, createdAt, id }: Override): boolean =>
       deploy !== undefined && (createdAt === drain.createdAt ? id > drain.id : createdAt > drain.createdAt)
     for (const endsAt = fleet.clock.now() + CONFIRM_MS; ; await host.clock.sleep(POLL_MS)) {
-      const target = readTarget(fleet, drain.target)
+      const target = readDrainedTarget(fleet, drain.target)
       const harm = this.#findHarm(drain, target, inForceAnywhere(fleet), load)
       const obstacle = harm ?? formatUnreached(this.serversWith(drain).servers.missing)
       if (obstacle === undefined) return
-      const earlier = fleet.overrides.inForce.filter((one) => !isLater(one))
+      const earlier = fleet.overrides.inForce.filter((override) => !isLater(override))
       const isFinal = harm !== undefined && this.#findHarm(drain, target, earlier, load) !== undefined
       if (!isFinal && fleet.clock.now() < endsAt) continue
       await endOverride(this.#server, drain, REFUSED)
@@ -92,7 +92,7 @@ export class Admission {
       kind === 'server' && !isAlive && ageMs >= CONFIRM_MS ? `${vantage}/${name}` : [],
     )
     return formatUnreached(
-      silent.filter((one) => !this.#lost.has(one)),
+      silent.filter((peer) => !this.#lost.has(peer)),
       this.#server.served.current.compiled.configuration.server.checksNameServers
         ? undefined
         : 'without server.check_name_servers, nothing shows whether it answers queries',
@@ -100,7 +100,9 @@ export class Admission {
   }
 
   #ask(drain: Override, drained: DrainedTarget, overrides: readonly Override[]): DrainQuestion {
-    const deploy = drain.deploy && { isAbandoned: (one: Override): boolean => this.#renewals.isAbandoned(one) }
+    const deploy = drain.deploy && {
+      isAbandoned: (override: Override): boolean => this.#renewals.isAbandoned(override),
+    }
     return { target: drain.target, drained, overrides, deploy }
   }
 
@@ -115,12 +117,12 @@ export class Admission {
       { ...this.#ask(drain, target, [...overrides, drain]), ...load },
       load === undefined ? ['staying'] : ['staying', 'over_capacity', 'shared_overload'],
     )
-    const staying = obstacles.filter((one) => one.kind === 'staying')
+    const staying = obstacles.filter((obstacle) => obstacle.kind === 'staying')
     // A team may accept the outage of its service, but not send clients where the platform keeps them out (T6).
     const forbidden = isOfPlatform(drain) ? undefined : staying.find(({ defeatsPlatform }) => defeatsPlatform)
     if (forbidden !== undefined)
       return `${forbidden.message}. Wait until the platform ends its drain, or ask it to deploy`
-    const { message, rival } = staying.find((one) => one.rival !== undefined) ?? {}
+    const { message, rival } = staying.find((obstacle) => obstacle.rival !== undefined) ?? {}
     if (rival !== undefined) {
       return this.#renewals.isAbandoned(rival)
         ? `${message}. That deploy has stopped: repeat it, or run "windrose deploy end ${rival.id}"`

@@ -261,7 +261,7 @@ function setLoads({ fleet: { capacity, endpointIndex } }, loads) {
     const [service, site] = pool.split('/')
     return { service, site, answers }
   })
-  const loadAt = (site) => answers.reduce((sum, one) => sum + (one.site === site ? one.answers : 0), 0)
+  const loadAt = (site) => answers.reduce((sum, load) => sum + (load.site === site ? load.answers : 0), 0)
   const sites = capacity.sites(endpointIndex).map((use) => ({ ...use, load: loadAt(use.site) }))
   jest.spyOn(capacity, 'measured').mockReturnValue({ sites, answers })
 }
@@ -411,13 +411,15 @@ describe('two servers', () => {
 
   test('of two deploys that together would overload a site, one is admitted', async () => {
     const { both, pass, memory } = await openBoth()
-    for (const one of both) setLoads(one, { 'app/fra': 1600, 'web/fra': 1600 })
+    for (const fixture of both) setLoads(fixture, { 'app/fra': 1600, 'web/fra': 1600 })
     memory.isLost = true
     const replies = Promise.all([both[0].deploy('app/fra', CAREFUL), both[1].deploy('web/fra', CAREFUL)])
     await Promise.all(both.map(untilDrained))
     memory.isLost = false
     await pass(12)
-    expect((await replies).flatMap((one) => one.json().detail ?? [])).toEqual([expect.stringContaining('3200 of 3000')])
+    expect((await replies).flatMap((response) => response.json().detail ?? [])).toEqual([
+      expect.stringContaining('3200 of 3000'),
+    ])
     expect(both.map(({ fleet }) => fleet.overrides.inForce.length)).toEqual([1, 1])
   })
 
@@ -428,8 +430,8 @@ describe('two servers', () => {
     const reply = first.deploy('app/fra')
     await untilDrained(first)
     await pass(20)
-    for (const one of [await reply, await first.deploy('app/fra')])
-      expect(one.json().detail).toContain('does not reach iad/ns2')
+    for (const response of [await reply, await first.deploy('app/fra')])
+      expect(response.json().detail).toContain('does not reach iad/ns2')
     expect([first.fleet.overrides.set.made.size, first.fleet.overrides.inForce]).toEqual([1, []])
   })
 

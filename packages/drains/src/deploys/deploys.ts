@@ -1,21 +1,21 @@
 import type { DeployCheckBody, DrainBody } from '@windrose/api'
 import { hasExpired } from '@windrose/config'
-import { ApiError, type Caller, printOverride, type Server } from '@windrose/core'
+import { ApiError, type Caller, type Server, toOverrideBody } from '@windrose/core'
 import type { ClientShares } from '@windrose/history'
 import type { LostServers } from '@windrose/monitoring'
 import type { Override } from '@windrose/overrides'
 import { isFullDrain } from '@windrose/text'
 import { endOverride, findRefusal, TAKEN_OVER } from '../overrides/clear-overrides.ts'
-import { type DrainedTarget, readTarget } from '../overrides/obstacles/drained-target.ts'
+import { type DrainedTarget, readDrainedTarget } from '../overrides/obstacles/drained-target.ts'
 import type { OverrideMaker } from '../overrides/override-maker.ts'
 import type { OverrideReach } from '../overrides/override-reach.ts'
 import { reportAbandoned } from './abandoned-drains.ts'
-import { Admission } from './admission.ts'
+import { DeployAdmission } from './admission.ts'
 import { expectLoad } from './expected-load.ts'
-import { Observations } from './observations.ts'
 import { surveyOtherServers } from './other-servers.ts'
+import { ReleaseObservers } from './release-observers.ts'
 import { Renewals } from './renewals.ts'
-import { checkSeconds, readBefore, readHealth } from './target-health.ts'
+import { checkSeconds, readDeployHealth, readHealthBeforeDeploy } from './target-health.ts'
 
 /**
  * Admits deploys (T7), judges their releases (T10), and reports the drains that they abandon (T11). A deploy is a drain with a mark, so any
@@ -30,8 +30,8 @@ export function startDeploys(
 ): void {
   const { routes, fleet, served } = server
   const renewals = new Renewals(server)
-  const admission = new Admission(server, reach, lost, renewals)
-  const observations = new Observations(server)
+  const admission = new DeployAdmission(server, reach, lost, renewals)
+  const observations = new ReleaseObservers(server)
   reportAbandoned(server, renewals)
 
   function findDrain(id: string): Override {
@@ -50,7 +50,7 @@ export function startDeploys(
 
   function describe(drain: Override, target: DrainedTarget, sick: readonly string[]): DrainBody {
     const progress = admission.progressOf(drain, target)
-    return { override: printOverride(drain), ...progress, sick, checkSeconds: checkSeconds(target) }
+    return { override: toOverrideBody(drain), ...progress, sick, checkSeconds: checkSeconds(target) }
   }
 
   routes.add('POST /api/v1/deploys', async (asked, { caller, signal, reply }) => {
@@ -60,14 +60,14 @@ export function startDeploys(
     const { override: drain, ...rest } = load?.loads.length
       ? maker.draft({ ...asked, action: 'drain' }, caller)
       : proposed
-    const target = readTarget(fleet, drain.target)
+    const target = readDrainedTarget(fleet, drain.target)
     const leastSeconds = rest.effect.ttlSeconds + rest.lingerSeconds + checkSeconds(target)
     if (asked.for !== undefined && asked.for <= leastSeconds * 1000) {
       const needs =
         rest.lingerSeconds === 0 ? 'caches and checks' : `caches, a linger of ${rest.lingerSeconds} s and checks`
       throw new ApiError(400, `the drain would end too early: ${needs} need ${leastSeconds} s, besides the command`)
     }
-    const draft = { ...rest, override: { ...drain, deploy: readBefore(drain, target) } }
+    const draft = { ...rest, override: { ...drain, deploy: readHealthBeforeDeploy(drain, target) } }
     admission.refuseEarly(draft.override, target, load)
     if (asked.dryRun) return maker.describe(draft, signal)
     const { override, response } = maker.make(draft, signal)
@@ -80,27 +80,27 @@ export function startDeploys(
 
   routes.add('GET /api/v1/drains/{id}', async ({ id }) => {
     const drain = findDrain(id)
-    const target = readTarget(fleet, drain.target)
-    return describe(drain, target, readHealth(fleet, drain, target).sick)
+    const target = readDrainedTarget(fleet, drain.target)
+    return describe(drain, target, readDeployHealth(fleet, drain, target).sick)
   })
 
   routes.add('POST /api/v1/deploys/{id}/renew', async ({ id, isLast }, { caller }) => {
     const drain = findOwnDrain(id, caller)
     const isEnding = caller?.by === 'token' && hasExpired(caller, fleet.clock.timeMs() + TOKEN_MARGIN_MS)
     renewals.renew(drain, isLast || isEnding)
-    return printOverride(drain)
+    return toOverrideBody(drain)
   })
 
   routes.add('POST /api/v1/deploys/{id}/survey', async ({ id }, { caller, signal }) => ({
-    servers: await surveyOtherServers(server, readTarget(fleet, findOwnDrain(id, caller).target), signal),
+    servers: await surveyOtherServers(server, readDrainedTarget(fleet, findOwnDrain(id, caller).target), signal),
   }))
 
   routes.add('POST /api/v1/deploys/{id}/check', async ({ id, isFirst }, { caller }): Promise<DeployCheckBody> => {
     const drain = findOwnDrain(id, caller)
-    const target = readTarget(fleet, drain.target)
-    const health = readHealth(fleet, drain, target)
+    const target = readDrainedTarget(fleet, drain.target)
+    const health = readDeployHealth(fleet, drain, target)
     const { unproven, excused } = observations.judge(drain, target, isFirst)
-    const silentMs = renewals.earlierThan(drain).flatMap((one) => renewals.silentMs(one) ?? [])
+    const silentMs = renewals.earlierThan(drain).flatMap((earlier) => renewals.silentMs(earlier) ?? [])
     return {
       ...describe(drain, target, health.sick),
       unproven,
@@ -110,9 +110,9 @@ export function startDeploys(
   })
 
   routes.add('POST /api/v1/deploys/{id}/take-over', async ({ id }, { caller }) => {
-    const abandoned = renewals.earlierThan(findOwnDrain(id, caller)).filter((one) => renewals.isAbandoned(one))
-    await Promise.all(abandoned.map((one) => endOverride(server, one, TAKEN_OVER)))
-    return { cleared: abandoned.map(printOverride) }
+    const abandoned = renewals.earlierThan(findOwnDrain(id, caller)).filter((earlier) => renewals.isAbandoned(earlier))
+    await Promise.all(abandoned.map((earlier) => endOverride(server, earlier, TAKEN_OVER)))
+    return { cleared: abandoned.map(toOverrideBody) }
   })
 }
 

@@ -2,7 +2,7 @@ import type { Fleet } from '@windrose/fleet'
 import { type ClientShares, isComputed } from '@windrose/history'
 import { formatOverrideTarget, isGlob } from '@windrose/text'
 import { DrainPrediction, type SiteLoads } from '../overrides/obstacles/drain-prediction.ts'
-import type { Draft } from '../overrides/override-maker.ts'
+import type { OverrideDraft } from '../overrides/override-maker.ts'
 
 /** What a deploy knows of the load before its drain moves any. */
 export interface ExpectedLoad {
@@ -17,7 +17,7 @@ export interface ExpectedLoad {
 export async function expectLoad(
   fleet: Fleet,
   clientShares: ClientShares,
-  { override: { target }, effect }: Draft,
+  { override: { target }, effect }: OverrideDraft,
   signal: AbortSignal,
 ): Promise<ExpectedLoad> {
   const prediction = new DrainPrediction(fleet, target)

@@ -1,11 +1,11 @@
 import type { OtherServersBody } from '@windrose/api'
-import { isLoopback, type Server } from '@windrose/core'
+import { isLoopbackAddress, type Server } from '@windrose/core'
 import { EdnsOption, isWithin, type Message, type Name, Rcode, Rtype, readName } from '@windrose/dns'
 import { isListed, readAddress } from '@windrose/ip'
 import { addressesOfHost, dnsAddresses, groupZones } from '@windrose/monitoring'
 import { InfoCode } from '@windrose/nameserver'
 import type { DrainedTarget } from '../overrides/obstacles/drained-target.ts'
-import { listSurveys, type Question, type Survey } from './survey-questions.ts'
+import { listSurveys, type ServiceSurvey, type SurveyQuestion } from './survey-questions.ts'
 
 type Other = OtherServersBody['servers'][number]
 
@@ -19,23 +19,25 @@ export async function surveyOtherServers(
   signal: AbortSignal,
 ): Promise<readonly Other[]> {
   const surveys = listSurveys(server.served.current, target)
-  const byHost = new Map<string, readonly Survey[]>()
+  const byHost = new Map<string, readonly ServiceSurvey[]>()
   for (const { zones, names } of groupZones(server)) {
     const own = surveys.filter(({ qname }) => zones.some((zone) => isWithin(qname, readName(zone) as Name)))
     for (const name of own.length === 0 ? [] : names) byHost.set(name, [...(byHost.get(name) ?? []), ...own])
   }
   const listening = dnsAddresses(server)
   // A server that only this machine can query is not in the company of public name servers.
-  const isLocal = !listening.isProxied && listening.addresses.every(isLoopback)
+  const isLocal = !listening.isProxied && listening.addresses.every(isLoopbackAddress)
   const ending = new AbortController()
   const cancel = server.host.clock.after(SURVEY_MS, () => ending.abort())
   const asking = { server, signal: AbortSignal.any([signal, ending.signal]) }
   const found = [...byHost].slice(0, HOSTS_MAX).map(async ([host, own]): Promise<readonly Other[]> => {
     const addresses = (await addressesOfHost(server, host, !isLocal)).slice(0, ADDRESSES_MAX)
-    const others = addresses.filter((one) => !listening.addresses.includes(one) && (!isLocal || isLoopback(one)))
+    const others = addresses.filter(
+      (address) => !listening.addresses.includes(address) && (!isLocal || isLoopbackAddress(address)),
+    )
     if (others.length === 0 && (isLocal || addresses.length > 0)) return []
     const states = await Promise.all(others.map((address) => surveyAddress({ ...asking, address }, own)))
-    const state = STATES.find((one) => states.includes(one)) ?? 'silent'
+    const state = STATES.find((candidate) => states.includes(candidate)) ?? 'silent'
     return state === 'moved' ? [] : [{ name: host.slice(0, -1), state }]
   })
   return (await Promise.all(found).finally(cancel)).flat()
@@ -50,12 +52,14 @@ interface Asking {
   readonly signal: AbortSignal
 }
 
-async function surveyAddress(asking: Asking, surveys: readonly Survey[]): Promise<(typeof STATES)[number]> {
+async function surveyAddress(asking: Asking, surveys: readonly ServiceSurvey[]): Promise<(typeof STATES)[number]> {
   for (const { qname, questions, hasTarget } of surveys) {
     for (let i = 0; i < questions.length; i += AT_ONCE) {
-      const responses = await Promise.all(questions.slice(i, i + AT_ONCE).map((one) => ask(asking, qname, one)))
-      if (responses.every((one) => one === undefined)) return asking.signal.aborted ? 'unknown' : 'silent'
-      if (responses.some((one) => one !== undefined && hasTarget(one)))
+      const responses = await Promise.all(
+        questions.slice(i, i + AT_ONCE).map((question) => ask(asking, qname, question)),
+      )
+      if (responses.every((response) => response === undefined)) return asking.signal.aborted ? 'unknown' : 'silent'
+      if (responses.some((response) => response !== undefined && hasTarget(response)))
         return (await steers(asking, qname)) ? 'handing_out' : 'secondary'
     }
   }
@@ -75,7 +79,7 @@ async function steers(asking: Asking, qname: Name): Promise<boolean> {
   return response?.rcode === Rcode.REFUSED && error?.data.join() === `0,${InfoCode.PROHIBITED}`
 }
 
-function ask({ server, address, signal }: Asking, qname: Name, question: Question): Promise<Message | undefined> {
+function ask({ server, address, signal }: Asking, qname: Name, question: SurveyQuestion): Promise<Message | undefined> {
   return server.host.dns
     .ask({ address, port: 53, qname, ...question, timeoutMs: QUERY_MS, tries: 3, signal })
     .catch(() => undefined)

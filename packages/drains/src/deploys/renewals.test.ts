@@ -17,7 +17,8 @@ afterEach(() => teams.close())
 const post = async (as, path, body = {}) => (await teams.send(as, `POST ${path}`, body)).json()
 const begin = async (as = 'ci', target = 'shop/fra') =>
   (await post(as, '/deploys', { target, reason: 'v2' })).override.id
-const takeOver = async (id, as = 'ci') => (await post(as, `/deploys/${id}/take-over`)).cleared.map((one) => one.id)
+const takeOver = async (id, as = 'ci') =>
+  (await post(as, `/deploys/${id}/take-over`)).cleared.map((override) => override.id)
 const tickets = ({ notes } = teams.server) => notes.tickets.filter(({ kind }) => kind === 'deploy_abandoned')
 
 async function renewed(as = 'ci', target = undefined, body = {}) {

@@ -54,14 +54,14 @@ export class Renewals {
   /** The drains in force of the same owner's earlier deploys of the same target. */
   earlierThan({ id, deploy, target, author, createdAt }: Override): readonly Override[] {
     const { inForce } = this.#server.fleet.overrides
-    if (deploy === undefined || !inForce.some((one) => one.id === id)) return []
+    if (deploy === undefined || !inForce.some((override) => override.id === id)) return []
     return inForce.filter(
-      (one) =>
-        one.deploy !== undefined &&
-        one.id !== id &&
-        one.createdAt <= createdAt &&
-        teamOfAuthor(one.author) === teamOfAuthor(author) &&
-        formatOverrideTarget(one.target) === formatOverrideTarget(target),
+      (override) =>
+        override.deploy !== undefined &&
+        override.id !== id &&
+        override.createdAt <= createdAt &&
+        teamOfAuthor(override.author) === teamOfAuthor(author) &&
+        formatOverrideTarget(override.target) === formatOverrideTarget(target),
     )
   }
 

@@ -1,5 +1,5 @@
 import { formatName, type Message, type Name, nameInRdata, Rtype, readName } from '@windrose/dns'
-import { classesOf, FAMILIES } from '@windrose/guarantees'
+import { clientClassesOf, FAMILIES } from '@windrose/guarantees'
 import { findClass, type Prefix } from '@windrose/ip'
 import { addressesIn } from '@windrose/monitoring'
 import { namesByService, type Served } from '@windrose/snapshot'
@@ -8,31 +8,34 @@ import { parseEndpointLabel } from '@windrose/text'
 import { type DrainedTarget, endpointsIn } from '../overrides/obstacles/drained-target.ts'
 
 /** A query that shows whether another server hands out a target. */
-export interface Question {
+export interface SurveyQuestion {
   readonly qtype: number
   readonly client?: Prefix
 }
 
 /** The questions for one service to which a server without the drain would answer with the target, and a server with it would not. */
-export interface Survey {
+export interface ServiceSurvey {
   readonly qname: Name
-  readonly questions: readonly Question[]
+  readonly questions: readonly SurveyQuestion[]
   readonly hasTarget: (response: Message) => boolean
   /** False if a server without the drain may pass. */
   readonly isConclusive: boolean
 }
 
 /** The surveys for a target. One drain covers all its services, so the first ones are enough. */
-export function listSurveys({ compiled, snapshot }: Served['current'], target: DrainedTarget): readonly Survey[] {
+export function listSurveys(
+  { compiled, snapshot }: Served['current'],
+  target: DrainedTarget,
+): readonly ServiceSurvey[] {
   const { zones, configuration } = compiled
   const readsSubnets = snapshot.settings.clientSubnet && snapshot.settings.subnetResolvers === undefined
   const names = namesByService(zones, configuration.services.length, 1)
   const labels = new Set(endpointsIn(target, target.rows).map(({ label }) => bare(parseEndpointLabel(label).answered)))
   const hasTarget = ({ answers }: Message): boolean => {
     const hosts = answers.flatMap(({ rtype, rdata }) => (rtype === Rtype.CNAME ? [nameInRdata(rtype, rdata)!] : []))
-    return [...addressesIn(answers), ...hosts.map((one) => formatName(one))].some((one) => labels.has(bare(one)))
+    return [...addressesIn(answers), ...hosts.map((host) => formatName(host))].some((label) => labels.has(bare(label)))
   }
-  const surveys: Survey[] = []
+  const surveys: ServiceSurvey[] = []
   for (const service of target.services) {
     const [name] = names[service.index]!.names
     if (name === undefined || surveys.length >= SERVICES_MAX) continue
@@ -49,10 +52,10 @@ export function listSurveys({ compiled, snapshot }: Served['current'], target: D
 function chooseQuestions(
   service: Service,
   target: DrainedTarget,
-): { readonly questions: readonly Question[]; readonly hits: number } {
+): { readonly questions: readonly SurveyQuestion[]; readonly hits: number } {
   const map = target.index.maps[service.clientMap]
   const moved = new Map<ClientClass, readonly number[]>()
-  const questions: Question[] = []
+  const questions: SurveyQuestion[] = []
   let hits = 0
   for (let i = 1; i <= NETWORKS_MAX && hits < HITS && questions.length < QUESTIONS_MAX; i++) {
     const address = networkNumber(i)
@@ -67,7 +70,9 @@ function chooseQuestions(
 }
 
 function movesAnybody(service: Service, target: DrainedTarget): boolean {
-  return classesOf(service, target.index.maps).some((client) => movedShares(service, client, target).some(Boolean))
+  return clientClassesOf(service, target.index.maps).some((client) =>
+    movedShares(service, client, target).some(Boolean),
+  )
 }
 
 /** By family: the share of a client's answers that have the target without the drain. It is 0 if some have it with the drain too. */
@@ -78,7 +83,7 @@ function movedShares(
 ): readonly number[] {
   const shareOf = (family: Family, health: HealthTable): number =>
     decide(service, family, client, health).variants.reduce(
-      (sum, { endpoints, share }) => (endpoints.some((one) => rows.has(one.index)) ? sum + share : sum),
+      (sum, { endpoints, share }) => (endpoints.some((endpoint) => rows.has(endpoint.index)) ? sum + share : sum),
       0,
     )
   return FAMILIES.map((family) => (shareOf(family, index.table.health) > 0 ? 0 : shareOf(family, checked)))

@@ -3,15 +3,22 @@ import { type EndpointRecord, type Fleet, findKeptOut } from '@windrose/fleet'
 import { FAMILIES } from '@windrose/guarantees'
 import { checkTimeMs } from '@windrose/health'
 import { compileTarget, type Override } from '@windrose/overrides'
-import { type Endpoint, type EndpointHealth, healthOf, isWorking, poolFailure, presentState } from '@windrose/steering'
+import {
+  type Endpoint,
+  type EndpointHealth,
+  healthOf,
+  isWorking,
+  poolFailure,
+  presentPoolState,
+} from '@windrose/steering'
 import { BEAT_MS, livedTimeOf, maxOf } from '@windrose/system'
 import { formatOverrideTarget, isGlob, isPoolReference } from '@windrose/text'
-import { type DrainedTarget, endpointsIn, poolsIn, recordOf } from '../overrides/obstacles/drained-target.ts'
+import { type DrainedTarget, endpointsIn, poolsIn, recordInTarget } from '../overrides/obstacles/drained-target.ts'
 
 /** What is wrong in a target before its deploy. */
-export function readBefore(drain: Override, target: DrainedTarget): NonNullable<Override['deploy']> {
+export function readHealthBeforeDeploy(drain: Override, target: DrainedTarget): NonNullable<Override['deploy']> {
   const endpoints = endpointsIn(target, target.rows)
-  const leftOut = endpoints.flatMap((one) => (recordOf(target, one).isLeftOut ? one.id : []))
+  const leftOut = endpoints.flatMap((endpoint) => (recordInTarget(target, endpoint).isLeftOut ? endpoint.id : []))
   const failing = [...poolsIn(target)]
     .map(([pool, members]) => [pool, target.reliability.percentOf(members, target.checked)] as const)
     .filter(([, percent]) => percent > 0)
@@ -38,7 +45,7 @@ export function firstAttempt({ overrides }: Fleet, latest: Override): Override {
  * endpoint that it names, and whatever is new or worked before it began. So a machine that has been dead for a week is `excused`, as long
  * as something else in the target is up (T10).
  */
-export function readHealth(
+export function readDeployHealth(
   fleet: Fleet,
   latest: Override,
   target: DrainedTarget,
@@ -53,12 +60,12 @@ export function readHealth(
   const all = endpointsIn(target, target.rows)
   const idsWith = (test: (cell: EndpointHealth, record: EndpointRecord) => boolean): string[] =>
     all.flatMap((endpoint) =>
-      test(healthOf(target.checked, endpoint.index), recordOf(target, endpoint)) ? endpoint.id : [],
+      test(healthOf(target.checked, endpoint.index), recordInTarget(target, endpoint)) ? endpoint.id : [],
     )
   const notUp = idsWith((cell) => !isWorking(cell))
   const idle = listIdle(drain, target)
   const sick = new Set([
-    ...idle.filter((one) => one === name || !drain.deploy?.sick.includes(one)),
+    ...idle.filter((idleName) => idleName === name || !drain.deploy?.sick.includes(idleName)),
     ...idsWith((cell, { id, memory }) => !isWorking(cell) && (id === name || memory.fellAt >= beganAt)),
   ])
   if (sick.size === 0 && notUp.length === all.length) return { sick: idle.length > 0 ? idle : notUp, excused: [] }
@@ -66,7 +73,7 @@ export function readHealth(
   const returning = new Set(listReturning(fleet, latest, target).map(({ id }) => id))
   const unreliable = idsWith(isWorking).filter((id) => drain.deploy?.sick.includes(id) && !returning.has(id))
   const excused = [
-    ...[...dead].flatMap((one) => (sick.has(one) ? [] : `${one} does not work, as before the deploy`)),
+    ...[...dead].flatMap((id) => (sick.has(id) ? [] : `${id} does not work, as before the deploy`)),
     ...unreliable.map((id) => `${id} was failing before the deploy, so its probes do not count`),
   ]
   return { sick: [...sick], excused }
@@ -77,7 +84,9 @@ export function readHealth(
  * only if its pool has no other one in the target.
  */
 export function listReturning(fleet: Fleet, drain: Override, target: DrainedTarget): readonly Endpoint[] {
-  const ofMachines = fleet.overrides.inForce.filter((one) => one.target.kind === 'endpoint' && one.deploy === undefined)
+  const ofMachines = fleet.overrides.inForce.filter(
+    (override) => override.target.kind === 'endpoint' && override.deploy === undefined,
+  )
   const isKeptOut = findKeptOut(ofMachines, fleet.clock.timeMs(), teamsIn(target.index.configuration))
   const wasOut = new Set(firstAttempt(fleet, drain).deploy?.sick)
   return [...poolsIn(target).values()].flatMap((members) => {
@@ -89,11 +98,11 @@ export function listReturning(fleet: Fleet, drain: Override, target: DrainedTarg
 /** What does not work, and may have no fall that tells since when: whole pools, and new endpoints of sources. */
 function listIdle(drain: Override, target: DrainedTarget): readonly string[] {
   const { rows, nearby, checked } = target
-  const isUp = (one: Endpoint): boolean => isWorking(healthOf(checked, one.index))
+  const isUp = (endpoint: Endpoint): boolean => isWorking(healthOf(checked, endpoint.index))
   // If no vantage has IPv6, no IPv6 endpoint will ever be up.
-  const kinds = new Set(endpointsIn(target, nearby).flatMap((one) => (isUp(one) ? one.kind : [])))
+  const kinds = new Set(endpointsIn(target, nearby).flatMap((endpoint) => (isUp(endpoint) ? endpoint.kind : [])))
   const listed = endpointsIn(target, rows).filter(
-    (one) => !isUp(one) && one.source !== undefined && kinds.has(one.kind),
+    (endpoint) => !isUp(endpoint) && endpoint.source !== undefined && kinds.has(endpoint.kind),
   )
   return [...listSickPools(drain, target), ...listed.map(({ id }) => id)]
 }
@@ -106,7 +115,7 @@ function listSickPools({ target }: Override, { index: { configuration }, checked
   return services.flatMap((service) =>
     service.pools.flatMap((pool, position) => {
       if (pool.nested !== undefined || !matches({ service: service.name, site: pool.siteName, endpoint: '' })) return []
-      const states = FAMILIES.map((family) => presentState({ service, family, view: 0, health: checked }, position))
+      const states = FAMILIES.map((family) => presentPoolState({ service, family, view: 0, health: checked }, position))
       // A pool whose weights are all 0 has no state.
       const hasUp = pool.endpoints.some(({ index }) => isWorking(healthOf(checked, index)))
       return hasUp && poolFailure(pool, states) === undefined ? [] : `${service.name}/${pool.siteName}`

@@ -203,7 +203,7 @@ test('another server ends the drill when a pool of another site goes down, and t
     for (const { fleet } of [server, other]) fleet.step()
   }
   const fail = async (address: string) => {
-    for (const one of [server, other]) await one.report(address, Verdict.down)
+    for (const fixture of [server, other]) await fixture.report(address, Verdict.down)
     await exchange()
     await clock.advance(500)
     await exchange()

@@ -6,9 +6,9 @@ import {
   awaitServers,
   formatTime,
   listServers,
-  logMade,
-  printOverride,
+  logOverrideMade,
   refuseExcess,
+  toOverrideBody,
   touchedBy,
 } from '@windrose/core'
 import type { Fleet } from '@windrose/fleet'
@@ -53,13 +53,13 @@ export function startDrills(server: Server, clientShares: ClientShares): void {
         expiresAt: createdAt + durationMs,
       }
       const isKept = fleet.change(fleet.overrides, { made: [drill], isForDuration: true })
-      logMade(log, drill)
+      logOverrideMade(log, drill)
       reply.code(201)
       const [servers] = await Promise.all([awaitServers(server, fleet.overrides, ({ made }) => made.has(id)), isKept])
       return {
         ...evaluation,
         warnings: [...evaluation.warnings, ...warnOfDisk(server)],
-        override: printOverride(drill),
+        override: toOverrideBody(drill),
         servers,
       }
     },

@@ -4,7 +4,7 @@ import type { ClientShares } from '@windrose/history'
 import { warnOfGuarantees } from '@windrose/monitoring'
 import { formatList } from '@windrose/text'
 import { findObstacles, type ObstacleKind } from '../overrides/obstacles/find-obstacles.ts'
-import { preview } from '../overrides/preview.ts'
+import { previewOverride } from '../overrides/preview.ts'
 
 type Evaluation = Pick<DrillMadeBody, 'refusals' | 'warnings' | 'predicted'>
 
@@ -23,7 +23,7 @@ export async function evaluateDrill(
   const { fleet } = server
   const { clock } = server.host
   if (site.includes('*')) throw new ApiError(400, `invalid site "${site}": a drill takes one site, not a pattern`)
-  const { affected, ttlSeconds } = preview(server, { target: `site:${site}`, action: 'drain' }).effect
+  const { affected, ttlSeconds } = previewOverride(server, { target: `site:${site}`, action: 'drain' }).effect
   const clients: ClientsBody[] = []
   for (const service of affected.services.slice(0, SERVICES_PREDICTED)) {
     signal.throwIfAborted()
@@ -47,7 +47,7 @@ export async function evaluateDrill(
   const obstacles = findObstacles(fleet, { target, overrides, loads }, KINDS)
   const messagesOf = (...kinds: ObstacleKind[]): readonly string[] =>
     obstacles.flatMap(({ kind, message }) => (kinds.includes(kind) ? message : []))
-  const stranded = [...new Set(obstacles.flatMap((one) => (one.kind === 'unserved' ? one.service : [])))]
+  const stranded = [...new Set(obstacles.flatMap((obstacle) => (obstacle.kind === 'unserved' ? obstacle.service : [])))]
   const refusals = [
     ...(affected.endpoints.length === 0 ? [`${site} has no endpoints`] : []),
     ...messagesOf('other_override', 'trouble_elsewhere'),
@@ -69,11 +69,11 @@ const SERVICES_PREDICTED = 5
 const KINDS = ['other_override', 'trouble_elsewhere', 'unserved', 'following', 'over_limit', 'shared_overload'] as const
 
 function warnOfUnknownRoom({ fleet }: Server, site: string, loads: ClientsBody['loads']): readonly string[] {
-  const known = new Set(loads.flatMap((one) => (one.before === null || one.after === null ? [] : one.site)))
+  const known = new Set(loads.flatMap((load) => (load.before === null || load.after === null ? [] : load.site)))
   if (!known.has(site))
     return [`cannot tell whether the other sites have room: ${site} has no capacity or no measured load`]
   const { sites, endpoints } = fleet.endpointIndex.configuration
-  const used = new Set(endpoints.map((one) => one.site))
+  const used = new Set(endpoints.map((endpoint) => endpoint.site))
   const unknown = sites.flatMap(({ name }, index) => (used.has(index) && !known.has(name) ? name : []))
   return unknown.length === 0
     ? []

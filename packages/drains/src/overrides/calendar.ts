@@ -11,7 +11,7 @@ export interface Booking extends Pick<Override, 'target' | 'action'> {
 }
 
 /** A time in which the same other overrides are in force. */
-export interface Period {
+export interface OverridePeriod {
   /** Epoch milliseconds. */
   readonly fromMs: number
   readonly overrides: readonly Override[]
@@ -30,29 +30,40 @@ export function listPeriods(
   { index, nearby }: DrainedTarget,
   nowMs: number,
   countMax: number,
-): readonly Period[] {
-  const isOwn = (one: Override): boolean =>
-    action === 'drain' && one.action === action && formatOverrideTarget(one.target) === formatOverrideTarget(target)
+): readonly OverridePeriod[] {
+  const isOwn = (override: Override): boolean =>
+    action === 'drain' &&
+    override.action === action &&
+    formatOverrideTarget(override.target) === formatOverrideTarget(target)
   const matching = matchOverrides(
-    [...inForce, ...planned].filter((one) => !isOwn(one)),
+    [...inForce, ...planned].filter((override) => !isOwn(override)),
     teamsIn(index.configuration),
   )
   const others = [...new Set([...nearby].flatMap((row) => matching(index.endpoints[row]!.id)))]
   const future = new Set(planned)
   // The end of a drain or of a forced down harms nobody.
   const changes = others
-    .flatMap((one) => [future.has(one) ? one.startsAt : undefined, one.action === 'up' ? one.expiresAt : undefined])
+    .flatMap((override) => [
+      future.has(override) ? override.startsAt : undefined,
+      override.action === 'up' ? override.expiresAt : undefined,
+    ])
     .filter((time): time is number => time !== undefined && time > (startsAt ?? nowMs) && time < expiresAt)
-  const periods = new Map<string, Period>()
+  const periods = new Map<string, OverridePeriod>()
   for (const time of [startsAt, ...new Set(changes.sort((a, b) => a - b))]) {
     if (periods.size === countMax) break
-    const overrides = others.filter((one) => (time === undefined ? !future.has(one) : isInForceAt(one, time)))
+    const overrides = others.filter((override) =>
+      time === undefined ? !future.has(override) : isInForceAt(override, time),
+    )
     const key = overrides
       .map((override) => `${formatOverrideTarget(override.target)} ${override.action} ${override.percent}`)
       .sort()
       .join()
     if (!periods.has(key))
-      periods.set(key, { fromMs: time ?? nowMs, overrides, booked: overrides.filter((one) => future.has(one)) })
+      periods.set(key, {
+        fromMs: time ?? nowMs,
+        overrides,
+        booked: overrides.filter((override) => future.has(override)),
+      })
   }
   return [...periods.values()]
 }

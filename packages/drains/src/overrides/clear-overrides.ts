@@ -8,15 +8,15 @@ import {
   findExcess,
   formatOwner,
   formatTime,
-  logCleared,
-  printOverride,
+  logOverrideCleared,
+  toOverrideBody,
   touchedBy,
 } from '@windrose/core'
 import { formatHeldPool, isDrainAfterFall, matchOverrides, type Override } from '@windrose/overrides'
-import { type GrowingSet, isCleared } from '@windrose/store'
+import { isCleared, type TwoPhaseSet } from '@windrose/store'
 import { teamOfAuthor } from '@windrose/system'
 import { formatOverrideTarget } from '@windrose/text'
-import { knownNames, readKnownTarget } from '@windrose/what-if'
+import { listTargetNames, readKnownTarget } from '@windrose/what-if'
 import { predictOverride } from './override-effect.ts'
 import { warnOfDisk } from './override-maker.ts'
 import type { OverrideReach } from './override-reach.ts'
@@ -24,7 +24,7 @@ import type { OverrideReach } from './override-reach.ts'
 type Asked = ParsedInput<'DELETE /api/v1/overrides/{target}'>
 
 /** Ends those of the named overrides that the caller may end. Throws an ApiError if there are none. */
-export async function clearOverrides(
+export async function clearNamedOverrides(
   server: Server,
   reach: OverrideReach,
   asked: Asked,
@@ -33,31 +33,31 @@ export async function clearOverrides(
   const { fleet, served } = server
   const by = authorOf(caller, asked.by)
   const { meant, booked } = findMeant(server, asked, caller?.team)
-  const refusals = meant.map((one) => findRefusal(served.current.compiled.configuration, caller, one))
+  const refusals = meant.map((override) => findRefusal(served.current.compiled.configuration, caller, override))
   const refused = new Set(meant.flatMap(({ id }, i) => (refusals[i] === undefined ? [] : id)))
   const cleared = meant.filter(({ id }) => !refused.has(id))
-  if (cleared.length === 0) throw new ApiError(403, refusals.find((one) => one !== undefined)!)
+  if (cleared.length === 0) throw new ApiError(403, refusals.find((refusal) => refusal !== undefined)!)
   const { affected, ttlSeconds } = predictOverride(fleet, meant)
   const areKept = cleared
     .filter(({ id }) => !isTakenOver(fleet.overrides.set, id))
     .map((override) => endOverride(server, override, by))
-  const hasThem = (known: GrowingSet<Override>): boolean => cleared.every(({ id }) => isCleared(known, id))
+  const hasThem = (known: TwoPhaseSet<Override>): boolean => cleared.every(({ id }) => isCleared(known, id))
   const [reached] = await Promise.all([reach.await(hasThem), ...areKept])
   const warnings = [...warnOfRemaining(server, affected.endpoints), ...booked, ...warnOfDisk(server)]
-  return { cleared: cleared.map(printOverride), affected, ttlSeconds, warnings, ...reached }
+  return { cleared: cleared.map(toOverrideBody), affected, ttlSeconds, warnings, ...reached }
 }
 
 /** Clears an override. It has ended on this server when this returns, and on its disk when the promise resolves. */
 export function endOverride({ host, fleet, log }: Server, override: Override, by: string): Promise<void> {
   const isKept = fleet.clear({ id: override.id, by, at: host.clock.wallMs() })
-  logCleared(log, override, by)
+  logOverrideCleared(log, override, by)
   return isKept
 }
 
 /** Who ends an abandoned drain, in the audit. */
 export const TAKEN_OVER = 'windrose, because a later deploy has succeeded'
 
-function isTakenOver({ cleared }: GrowingSet<Override>, id: string): boolean {
+function isTakenOver({ cleared }: TwoPhaseSet<Override>, id: string): boolean {
   return cleared.get(id)?.by === TAKEN_OVER
 }
 
@@ -71,22 +71,24 @@ function findMeant(
   { target, author }: Asked,
   team: string | undefined,
 ): { readonly meant: readonly Override[]; readonly booked: readonly string[] } {
-  const read = readKnownTarget(target, knownNames(served.current.compiled.configuration))
+  const read = readKnownTarget(target, listTargetNames(served.current.compiled.configuration))
   const names = [target, `site:${target}`, `service:${target}`]
   if (!('problem' in read)) names.push(formatOverrideTarget(read.target))
   if (team !== undefined) names.push(`team:${team}/${target.replace(/^site:/, '')}`)
-  const isNamed = (one: Override): boolean =>
-    one.id === target ||
-    names.includes(formatOverrideTarget(one.target)) ||
-    (isDrainAfterFall(one) && names.includes(formatHeldPool(one.target)))
+  const isNamed = (override: Override): boolean =>
+    override.id === target ||
+    names.includes(formatOverrideTarget(override.target)) ||
+    (isDrainAfterFall(override) && names.includes(formatHeldPool(override.target)))
   const all = [...fleet.overrides.inForce, ...fleet.overrides.planned]
-  const named = all.filter((one) => isNamed(one) && one.author === (author ?? one.author))
-  const spared = new Set(fleet.overrides.planned.filter((one) => one.id !== target && named.includes(one)))
-  const booked = [...spared].map(
-    (one) =>
-      `still booked for ${formatTime(one.startsAt!)}: ${describeOverride(one)} (${one.author}); to cancel it, clear its id ${one.id}`,
+  const named = all.filter((override) => isNamed(override) && override.author === (author ?? override.author))
+  const spared = new Set(
+    fleet.overrides.planned.filter((override) => override.id !== target && named.includes(override)),
   )
-  const ids = new Set(named.flatMap((one) => (spared.has(one) ? [] : one.id)))
+  const booked = [...spared].map(
+    (override) =>
+      `still booked for ${formatTime(override.startsAt!)}: ${describeOverride(override)} (${override.author}); to cancel it, clear its id ${override.id}`,
+  )
+  const ids = new Set(named.flatMap((override) => (spared.has(override) ? [] : override.id)))
   const meant = all.filter(({ id }) => ids.has(id))
   if (meant.length > 0) return { meant, booked }
   // A failed deploy prints the command that ends its drain. That command still succeeds after a second attempt has ended the drain.

@@ -2,7 +2,7 @@ import type { Fleet } from '@windrose/fleet'
 import type { Override } from '@windrose/overrides'
 import { type EndpointHealth, healthOf, isWorking } from '@windrose/steering'
 import { maxOf } from '@windrose/system'
-import { readTarget } from './obstacles/drained-target.ts'
+import { readDrainedTarget } from './obstacles/drained-target.ts'
 
 /**
  * For how many seconds after the TTL programs may still connect to the target of a drain (T12). It is the longest `linger` of the
@@ -13,7 +13,7 @@ export function findLinger(fleet: Fleet, drain: Override, affected: readonly str
   const names = new Set(affected)
   const lingering = services.filter(({ name, lingerMs }) => names.has(name) && (askedMs ?? lingerMs))
   if (drain.action !== 'drain' || lingering.length === 0) return 0
-  const { rows, checked } = readTarget(fleet, drain.target)
+  const { rows, checked } = readDrainedTarget(fleet, drain.target)
   const servicesWith = (test: (cell: EndpointHealth) => boolean): ReadonlySet<number> =>
     new Set([...rows].flatMap((row) => (test(healthOf(checked, row)) ? endpoints[row]!.servedBy : [])))
   const alive = servicesWith(isWorking)

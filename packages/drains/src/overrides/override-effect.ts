@@ -20,12 +20,12 @@ export function predictOverride(
   const unsteered = new Set(configuration.unsteered)
   const touched = new Set(
     matched.flatMap(({ service, servedBy, lastResortOf }) =>
-      servedBy.filter((one) => one === service || !(unsteered.has(one) || lastResortOf?.includes(one))),
+      servedBy.filter((user) => user === service || !(unsteered.has(user) || lastResortOf?.includes(user))),
     ),
   )
-  const { target, action } = overrides.find((one) => one.action !== 'up') ?? overrides[0]!
+  const { target, action } = overrides.find((override) => override.action !== 'up') ?? overrides[0]!
   const obstacles = action === 'up' ? [] : listObstacles(fleet, target, action, time)
-  const stranded = new Set(obstacles.flatMap((one) => (one.kind === 'unserved' ? one.service : [])))
+  const stranded = new Set(obstacles.flatMap((obstacle) => (obstacle.kind === 'unserved' ? obstacle.service : [])))
   const affected = configuration.services.filter(({ index, name }) => touched.has(index) || stranded.has(name))
   return {
     affected: {

@@ -5,10 +5,10 @@ import {
   ApiError,
   authorOf,
   describeOverride,
-  logCleared,
-  logMade,
-  printOverride,
+  logOverrideCleared,
+  logOverrideMade,
   refuseExcess,
+  toOverrideBody,
   touchedBy,
 } from '@windrose/core'
 import { warnOfGuarantees } from '@windrose/monitoring'
@@ -19,11 +19,11 @@ import { formatFirst, formatOverrideTarget } from '@windrose/text'
 import { findLinger } from './linger.ts'
 import type { OverrideReach } from './override-reach.ts'
 import { refuseOveruse } from './overuse.ts'
-import { preview } from './preview.ts'
+import { previewOverride } from './preview.ts'
 import { isRepeatOf } from './repeated-request.ts'
 
 /** An override that its caller may make. It gets its final id when it is made. */
-export interface Draft {
+export interface OverrideDraft {
   readonly override: Override
   /** It is computed before the override is in force, to compare with the present state. */
   readonly effect: PreviewBody
@@ -46,14 +46,14 @@ export class OverrideMaker {
   }
 
   /** Checks a request, and changes nothing. Throws an ApiError. */
-  draft(asked: ParsedInput<'POST /api/v1/overrides'>, caller: Caller | undefined): Draft {
+  draft(asked: ParsedInput<'POST /api/v1/overrides'>, caller: Caller | undefined): OverrideDraft {
     const { host, served, fleet } = this.#server
     const { action, reason, from, for: durationMs, share = 1, outage } = asked
     const createdAt = host.clock.wallMs()
     const startsAt = from ?? createdAt
     const expiresAt = durationMs === undefined ? asked.expires : startsAt + durationMs
     const team = action === 'drain' ? caller?.team : undefined
-    const { target, effect, sharing } = preview(
+    const { target, effect, sharing } = previewOverride(
       this.#server,
       { target: asked.target, action, startsAt: from, expiresAt },
       team,
@@ -91,7 +91,7 @@ export class OverrideMaker {
   }
 
   /** The response to a dry run. It reads the overrides in force at once, and then waits for the proof of the guarantees. */
-  async describe({ override, effect, lingerSeconds }: Draft, signal: AbortSignal): Promise<OverrideMadeBody> {
+  async describe({ override, effect, lingerSeconds }: OverrideDraft, signal: AbortSignal): Promise<OverrideMadeBody> {
     const { replaced, notes } = findReplaced(override, this.#server.fleet.overrides.inForce)
     const warnings = effect.warnings.map((text) =>
       override.percent === undefined ? text : `for a full drain: ${text}`,
@@ -99,8 +99,8 @@ export class OverrideMaker {
     // A deploy gives up redundancy on purpose, and dozens of pipelines would queue for the proof.
     const broken = override.deploy === undefined ? warnOfGuarantees(this.#server, override, signal) : []
     return {
-      override: printOverride(override),
-      ...(replaced.length > 0 && { replaced: replaced.map(printOverride) }),
+      override: toOverrideBody(override),
+      ...(replaced.length > 0 && { replaced: replaced.map(toOverrideBody) }),
       affected: effect.affected,
       ttlSeconds: effect.ttlSeconds,
       stranded: effect.stranded,
@@ -117,15 +117,15 @@ export class OverrideMaker {
    * override of the first one. Throws an ApiError.
    */
   make(
-    draft: Draft,
+    draft: OverrideDraft,
     signal: AbortSignal,
   ): { readonly override: Override; readonly response: Promise<OverrideMadeBody> } {
     const server = this.#server
     const { fleet, log } = server
     const { author, createdAt, expiresAt } = draft.override
     const { replaced } = findReplaced(draft.override, fleet.overrides.inForce)
-    const first = [...fleet.overrides.inForce, ...fleet.overrides.planned].find((one) =>
-      isRepeatOf(one, draft.override),
+    const first = [...fleet.overrides.inForce, ...fleet.overrides.planned].find((override) =>
+      isRepeatOf(override, draft.override),
     )
     if (first !== undefined && replaced.length === 0)
       return { override: first, response: this.#respond(first, this.describe({ ...draft, override: first }, signal)) }
@@ -134,10 +134,10 @@ export class OverrideMaker {
     const override = { ...draft.override, id }
     const described = this.describe({ ...draft, override }, signal)
     // One change, so that no server has neither drain for a moment.
-    const cleared = replaced.map((one) => ({ id: one.id, by: author, at: createdAt }))
+    const cleared = replaced.map((override) => ({ id: override.id, by: author, at: createdAt }))
     const isKept = fleet.change(fleet.overrides, { made: [override], cleared, isForDuration: draft.isForDuration })
-    logMade(log, override)
-    for (const one of replaced) logCleared(log, one, author)
+    logOverrideMade(log, override)
+    for (const override of replaced) logOverrideCleared(log, override, author)
     return { override, response: this.#respond(override, described, isKept) }
   }
 
@@ -166,16 +166,19 @@ function findReplaced(
   made: Override,
   inForce: readonly Override[],
 ): { readonly replaced: readonly Override[]; readonly notes: readonly string[] } {
-  const others = inForce.filter((one) => differInShare(one, made))
+  const others = inForce.filter((override) => differInShare(override, made))
   const team = teamOfAuthor(made.author)
   const mayEnd = ({ id, percent, author, drill, deploy }: Override): boolean =>
-    inForce.filter((one) => one.id === id).length === 1 &&
+    inForce.filter((override) => override.id === id).length === 1 &&
     (made.startsAt ?? made.deploy) === undefined &&
     (team === undefined || team === teamOfAuthor(author)) &&
     (percent !== undefined || (author === made.author && drill !== true && deploy === undefined))
   const notes = others
-    .filter((one) => !mayEnd(one))
-    .map((one) => `still in force, and the larger share applies: ${describeOverride(one)} (${one.author}, ${one.id})`)
+    .filter((override) => !mayEnd(override))
+    .map(
+      (override) =>
+        `still in force, and the larger share applies: ${describeOverride(override)} (${override.author}, ${override.id})`,
+    )
   return { replaced: others.filter(mayEnd), notes }
 }
 
@@ -184,12 +187,12 @@ function findReplaced(
  * even a partial one. Whichever comes second is told.
  */
 function warnOfPlatform({ fleet }: Server, made: Override, { affected }: PreviewBody): readonly string[] {
-  const beats = (one: Override, other: Override): boolean =>
-    isOfPlatform(one) && one.action !== 'up' && !isOfPlatform(other) && other.action === 'up'
-  const opposed = fleet.overrides.inForce.filter((one) => beats(one, made) || beats(made, one))
+  const beats = (winner: Override, other: Override): boolean =>
+    isOfPlatform(winner) && winner.action !== 'up' && !isOfPlatform(other) && other.action === 'up'
+  const opposed = fleet.overrides.inForce.filter((override) => beats(override, made) || beats(made, override))
   const met = new Set(affected.endpoints.flatMap(matchOverrides(opposed, teamsIn(fleet.endpointIndex.configuration))))
   const what = made.action === 'up' ? "the platform's override wins" : "this suspends a team's override"
-  return [...met].map((one) => `${what}: ${describeOverride(one)} (${one.author})`)
+  return [...met].map((override) => `${what}: ${describeOverride(override)} (${override.author})`)
 }
 
 /** Warns if the override could not be saved: it is in force, but would be lost in a restart. */

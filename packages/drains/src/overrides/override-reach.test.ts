@@ -12,7 +12,7 @@ const FROM = '2999-01-03T02:00[Europe/Berlin]'
 const opened = []
 afterEach(async () => {
   jest.restoreAllMocks()
-  for (const one of opened.splice(0).reverse()) await one.close()
+  for (const fixture of opened.splice(0).reverse()) await fixture.close()
 })
 
 async function open(config = CONFIG, options = {}) {
@@ -25,19 +25,19 @@ async function open(config = CONFIG, options = {}) {
 
 async function openFleet() {
   const memory = new SharedMemory()
-  const one = await open(CONFIG, { memory })
+  const first = await open(CONFIG, { memory })
   const two = await open(CONFIG, { memory, name: 'ns2' })
   const beat = async () => {
-    for (let i = 0; i < 3; i++) for (const { server } of [one, two]) await server.fleet.beat()
+    for (let i = 0; i < 3; i++) for (const { server } of [first, two]) await server.fleet.beat()
   }
   await beat()
   const unconfirmed = async () => {
-    const listed = await one.api.get('/api/v1/overrides')
-    const status = await one.api.get('/api/v1/status')
+    const listed = await first.api.get('/api/v1/overrides')
+    const status = await first.api.get('/api/v1/status')
     expect(status.json().unconfirmed).toEqual(listed.json().unconfirmed)
     return listed.json().unconfirmed
   }
-  return { ...one, two, memory, beat, unconfirmed }
+  return { ...first, two, memory, beat, unconfirmed }
 }
 
 test('the status names the server that lacks a drain or its end, until it has them', async () => {

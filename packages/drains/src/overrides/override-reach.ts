@@ -1,10 +1,10 @@
 import type { EffectBody, OverridesBody } from '@windrose/api'
 import { awaitServers, listServers, type Server } from '@windrose/core'
 import type { Override } from '@windrose/overrides'
-import { type GrowingSet, isCleared, isExpired } from '@windrose/store'
+import { isCleared, isExpired, type TwoPhaseSet } from '@windrose/store'
 import { formatOverrideTarget } from '@windrose/text'
 
-type HasIt = (known: GrowingSet<Override>) => boolean
+type ChangeTest = (known: TwoPhaseSet<Override>) => boolean
 type Reach = Pick<EffectBody, 'servers' | 'lostServers' | 'isAlone' | 'outsideServers'>
 type Spread = Pick<OverridesBody, 'unconfirmed' | 'isAlone' | 'outsideServers'>
 
@@ -29,16 +29,16 @@ export class OverrideReach {
   }
 
   /** Gives the live servers a moment to confirm a change. */
-  async await(hasIt: HasIt): Promise<Reach> {
+  async await(hasIt: ChangeTest): Promise<Reach> {
     await awaitServers(this.#server, this.#server.fleet.overrides, hasIt)
     return { ...this.serversWith(hasIt), ...this.beyondFleet() }
   }
 
-  serversWith(hasIt: HasIt): Pick<Reach, 'servers' | 'lostServers'> {
+  serversWith(hasIt: ChangeTest): Pick<Reach, 'servers' | 'lostServers'> {
     const { have, missing } = listServers(this.#server, this.#server.fleet.overrides, hasIt)
-    const lostServers = missing.filter((one) => this.#others.isLost(one))
+    const lostServers = missing.filter((server) => this.#others.isLost(server))
     return {
-      servers: { have, missing: missing.filter((one) => !lostServers.includes(one)) },
+      servers: { have, missing: missing.filter((server) => !lostServers.includes(server)) },
       ...(lostServers.length > 0 && { lostServers }),
     }
   }
@@ -67,7 +67,9 @@ export class OverrideReach {
       // After a restart, this server does not know what a silent one has.
       const kept = new Map([...known.made, ...set.made])
         .values()
-        .filter((one) => !isCleared(known, one.id) && !isExpired(one, nowMs) && isCleared(set, one.id))
+        .filter(
+          (override) => !isCleared(known, override.id) && !isExpired(override, nowMs) && isCleared(set, override.id),
+        )
         .toArray()
       const isRunning = lacked.length + kept.length > 0 && this.#others.isRunning(server)
       return [...lacked, ...kept].map((override) => ({ override, server, isRunning }))

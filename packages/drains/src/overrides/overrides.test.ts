@@ -85,21 +85,21 @@ describe('an override', () => {
 
   test('reaches all servers with a common store, and the reply names those that do not have it yet', async () => {
     const memory = new SharedMemory()
-    const one = await openFixture(CONFIG, { memory })
+    const first = await openFixture(CONFIG, { memory })
     const two = await openFixture(CONFIG, { memory, name: 'ns2' })
-    const own = await openApi(one)
+    const own = await openApi(first)
     try {
-      for (let beat = 0; beat < 3; beat++) for (const { fleet } of [one, two]) await fleet.beat()
+      for (let beat = 0; beat < 3; beat++) for (const { fleet } of [first, two]) await fleet.beat()
       const drain = async (reason) =>
         (await own.post('/api/v1/overrides', { ...DRAIN, target: 'web', reason })).json().servers
       expect(await drain('first')).toEqual({ have: ['fra/ns1', 'iad/ns2'], missing: [] })
       expect(two.fleet.overrides.inForce).toMatchObject([{ target: { kind: 'service', service: 'web' } }])
       memory.isLost = true
       expect(await drain('second')).toEqual({ have: ['fra/ns1'], missing: ['iad/ns2'] })
-      expect(one.fleet.overrides.inForce).toHaveLength(2)
+      expect(first.fleet.overrides.inForce).toHaveLength(2)
     } finally {
       await own.close()
-      for (const server of [one, two]) await server.close()
+      for (const server of [first, two]) await server.close()
     }
   })
 

@@ -1,9 +1,9 @@
 import type { OverridesBody } from '@windrose/api'
-import { authorOf, isLimited, printOverride, type Server } from '@windrose/core'
-import { clearOverrides } from './clear-overrides.ts'
+import { authorOf, isLimited, type Server, toOverrideBody } from '@windrose/core'
+import { clearNamedOverrides } from './clear-overrides.ts'
 import { OverrideMaker } from './override-maker.ts'
 import type { OverrideReach } from './override-reach.ts'
-import { preview } from './preview.ts'
+import { previewOverride } from './preview.ts'
 
 /**
  * Operators drain a target, or force it up or down. This feature makes and clears overrides, and warns of their effect
@@ -16,8 +16,8 @@ export function startOverrides(server: Server, reach: OverrideReach): OverrideMa
   routes.add('GET /api/v1/overrides', async (_, { caller }): Promise<OverridesBody> => {
     const { inForce, planned } = fleet.overrides
     return {
-      overrides: inForce.map(printOverride),
-      planned: planned.map(printOverride),
+      overrides: inForce.map(toOverrideBody),
+      planned: planned.map(toOverrideBody),
       ...reach.spread(),
       ...(caller && isLimited(caller) && { caller: { author: authorOf(caller, undefined), team: caller.team } }),
     }
@@ -25,7 +25,7 @@ export function startOverrides(server: Server, reach: OverrideReach): OverrideMa
 
   routes.add('GET /api/v1/overrides/preview', async ({ from, for: durationMs, ...asked }) => {
     const expiresAt = durationMs === undefined ? undefined : (from ?? server.host.clock.wallMs()) + durationMs
-    return preview(server, { ...asked, startsAt: from, expiresAt }).effect
+    return previewOverride(server, { ...asked, startsAt: from, expiresAt }).effect
   })
 
   routes.add('POST /api/v1/overrides', async (asked, { caller, signal, reply }) => {
@@ -36,6 +36,8 @@ export function startOverrides(server: Server, reach: OverrideReach): OverrideMa
     return response
   })
 
-  routes.add('DELETE /api/v1/overrides/{target}', (asked, { caller }) => clearOverrides(server, reach, asked, caller))
+  routes.add('DELETE /api/v1/overrides/{target}', (asked, { caller }) =>
+    clearNamedOverrides(server, reach, asked, caller),
+  )
   return maker
 }

@@ -1,7 +1,7 @@
 import { ApiError } from '@windrose/core'
 import { type Fleet, isAlertDrain } from '@windrose/fleet'
 import type { Override } from '@windrose/overrides'
-import { findOveruse, teamOfAuthor, Usage } from '@windrose/system'
+import { findOveruse, SharedUsage, teamOfAuthor } from '@windrose/system'
 
 type Overrides = Pick<Fleet['overrides'], 'inForce' | 'planned' | 'set'>
 
@@ -32,7 +32,7 @@ function refuseBooking({ planned, set }: Overrides, asked: Override): void {
 
 function refuseTeamOveruse({ inForce, set }: Overrides, asked: Override, replaced: readonly Override[]): void {
   const { author } = asked
-  const usage = new Usage()
+  const usage = new SharedUsage()
   const active = new Set(inForce.map(({ id }) => id))
   for (const override of set.made.values()) {
     if (teamOfAuthor(override.author) === undefined || isAlertDrain(override)) continue

@@ -51,7 +51,7 @@ test('a partial drain reaches other servers, in a list of its own', async () => 
   expect(server.fleet.state.overrides).toMatchObject({ made: [], partial: [{ percent: 25 }] })
   const other = await openFixture(CONFIG, { memory, name: 'ns2' })
   try {
-    for (const one of [server, other, server, other]) await one.fleet.beat()
+    for (const fixture of [server, other, server, other]) await fixture.fleet.beat()
     other.fleet.step()
     expect(kept(other)).toBe(0.75)
   } finally {

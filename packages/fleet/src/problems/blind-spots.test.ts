@@ -3,7 +3,7 @@ import { SharedMemory } from '../../../store/src/testing/memory-store.ts'
 import { EPOCH, passTogether, TCP, TestServer } from '../testing/fleet.ts'
 import { lossesOfSites } from '../testing/losses.ts'
 
-const problems = ({ fleet }: TestServer, kind: string) => fleet.problems.all.filter((one) => one.kind === kind)
+const problems = ({ fleet }: TestServer, kind: string) => fleet.problems.all.filter((problem) => problem.kind === kind)
 const decided = ({ fleet: { endpointIndex } }: TestServer, more = {}) =>
   decide({ ...endpointIndex.configuration.services[0]!, ...more }, 'ipv4', UNPLACED, endpointIndex.table.health)
 const answered = (server: TestServer) =>

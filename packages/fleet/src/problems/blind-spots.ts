@@ -6,7 +6,7 @@ import type { EndpointIndex, IndexedEndpoint } from '../table/endpoint-index.ts'
 import type { FoundProblem } from './problems.ts'
 
 /** What this server knows about endpoints without a vote. */
-export interface Unconfirmed {
+export interface UnconfirmedFacts {
   readonly stale: readonly IndexedEndpoint[]
   /** The common results, by position of the target. */
   readonly states: Uint8Array
@@ -21,7 +21,7 @@ export interface Unconfirmed {
 /** One problem for each site with endpoints on which nobody votes. An endpoint that has never worked is a different problem. */
 export function findUnconfirmed(
   { configuration, targets }: EndpointIndex,
-  found: Unconfirmed,
+  found: UnconfirmedFacts,
 ): readonly FoundProblem[] {
   const { stale, states, hasVerdict, detailOf, peers, strandedAt } = found
   const isAwaited = ({ id, check }: ProbeTarget): boolean => check.type === 'push' && strandedAt(id) === undefined
@@ -33,7 +33,7 @@ export function findUnconfirmed(
     const first = bySite.getOrInsert(site, { id, position, count: 0 })
     first.count++
   }
-  const notVoting = peers.flatMap((one) => (isVoting(one) ? [] : `${one.vantage}/${one.name}`)).slice(0, 3)
+  const notVoting = peers.flatMap((peer) => (isVoting(peer) ? [] : `${peer.vantage}/${peer.name}`)).slice(0, 3)
   return [...bySite].map(([site, { id, position, count }]) => {
     const subject = configuration.sites[site]!.name
     const { check, id: target } = targets[position]!

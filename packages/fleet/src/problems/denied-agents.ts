@@ -12,7 +12,7 @@ export function findDeniedAgents(peers: readonly Peer[], namespace: string): rea
     const subject = `${vantage}/${name}`
     // An agent has one login for all stores, unless their URLs name others. Those follow when these are repaired.
     const { user } = denied[0]!
-    const stores = denied.filter((one) => one.user === user).map(({ store }) => store)
+    const stores = denied.filter((denial) => denial.user === user).map(({ store }) => store)
     const rules = ownKeysAcl(namespace, { vantage, name }, WRITTEN_BY_AGENTS)
     const edit = `sed -i '/^user ${user} /s|$| ${rules}|' /etc/redis/redis-windrose.conf`
     const message =

@@ -1,6 +1,6 @@
 import type { ProblemKind } from '@windrose/api'
 import { hasSameSettings } from '@windrose/config'
-import type { Votes } from '@windrose/health'
+import type { VoteTally } from '@windrose/health'
 import type { PeerEntry, Store } from '@windrose/store'
 import { BEAT_MS, SILENCE_MS } from '@windrose/system'
 import { formatAge, formatSpan } from '@windrose/text'
@@ -22,7 +22,7 @@ export interface FleetSituation {
   readonly peers: readonly Peer[]
   /** For how long a peer is known to be silent, including the time before this process started. */
   readonly silentMs: (key: string) => number
-  readonly basis: Votes['basis']
+  readonly basis: VoteTally['basis']
   /** The time in milliseconds of `LivedClock`. */
   readonly now: number
 }
@@ -78,7 +78,7 @@ function faultyStores({ stores }: FleetSituation): readonly FoundProblem[] {
   )
 }
 
-const BASIS: Readonly<Record<Votes['basis'], string>> = {
+const BASIS: Readonly<Record<VoteTally['basis'], string>> = {
   witnesses: "using this server's own checks",
   own: "using this server's own checks",
   nobody: 'keeping the last verdicts',

@@ -1,11 +1,11 @@
-import type { Behind } from '@windrose/agent'
+import type { LateCheck } from '@windrose/agent'
 import { SEVERAL_TEAMS } from '@windrose/health'
 import { formatSpan } from '@windrose/text'
 import { isVoting, type Peer } from '../replication/peers.ts'
 import type { FoundProblem } from './problems.ts'
 
 /** The problem of a server or agent that probes less often than it should. `who` names it. */
-export function behindProblem(who: string, subject: string, behind: Behind | undefined): readonly FoundProblem[] {
+export function behindProblem(who: string, subject: string, behind: LateCheck | undefined): readonly FoundProblem[] {
   if (behind === undefined) return []
   const { check, owner, intervalMs, realIntervalMs, lacks } = behind
   const team = owner === SEVERAL_TEAMS ? undefined : owner
@@ -15,7 +15,7 @@ export function behindProblem(who: string, subject: string, behind: Behind | und
 }
 
 /** Finds the servers and agents that probe less often than they should. */
-export function findLateProbers(own: Behind | undefined, peers: readonly Peer[]): readonly FoundProblem[] {
+export function findLateProbers(own: LateCheck | undefined, peers: readonly Peer[]): readonly FoundProblem[] {
   const others = peers
     .filter(isVoting)
     .flatMap(({ kind, vantage, name, body }) =>
@@ -24,7 +24,7 @@ export function findLateProbers(own: Behind | undefined, peers: readonly Peer[])
   return [...behindProblem('this server', '', own), ...others]
 }
 
-const REMEDIES: Readonly<Record<Behind['lacks'], string>> = {
+const REMEDIES: Readonly<Record<LateCheck['lacks'], string>> = {
   cpu: 'it lacks processor time; add keep_connection to checks with TLS and set the idle time of their origins above the interval, or lengthen the interval',
   descriptors: 'it lacks file descriptors; raise their limit (LimitNOFILE= in systemd)',
 }

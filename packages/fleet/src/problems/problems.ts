@@ -1,4 +1,4 @@
-import { type About, KINDS, type Kind, type ProblemKind } from '@windrose/api'
+import { type About, type AlertKind, KINDS, type ProblemKind } from '@windrose/api'
 import type { Log } from '@windrose/system'
 import { type Clocks, elapsedMs, type LivedTime, type WallTime } from '@windrose/system'
 
@@ -37,7 +37,7 @@ export interface FoundProblem extends Omit<FleetProblem, 'kind'> {
 /** A condition that a working installation may have on purpose. */
 export type FoundNote = Pick<FleetProblem, 'subject' | 'about' | 'message' | 'isSymptom'>
 
-interface ListedProblem<K extends Kind> extends Omit<FleetProblem, 'kind'> {
+interface ListedProblem<K extends AlertKind> extends Omit<FleetProblem, 'kind'> {
   readonly kind: K
   readonly since: WallTime
 }
@@ -46,7 +46,7 @@ interface ListedProblem<K extends Kind> extends Omit<FleetProblem, 'kind'> {
  * A problem that has been found. A problem passes two thresholds: it is reported after its `afterMs`, and due for a message after the
  * `delayMs` of its kind.
  */
-interface Known<K extends Kind> {
+interface Known<K extends AlertKind> {
   readonly found: FoundProblem
   readonly problem: ListedProblem<K>
   /** A change of the machine's time must not make a problem look old. */
@@ -59,7 +59,7 @@ interface Known<K extends Kind> {
 }
 
 /** Problems are logged when they begin and when they end, and listed while they last. */
-export class Problems<K extends Kind = ProblemKind> {
+export class Problems<K extends AlertKind = ProblemKind> {
   readonly #log: Log | undefined
   readonly #clock: Clocks
   /** By kind and subject. Most kinds are set at every step, while thousands of services may have a problem of another. */
@@ -88,19 +88,19 @@ export class Problems<K extends Kind = ProblemKind> {
         `resolved after ${seconds} s: ${problem.message}`,
       )
     }
-    for (const one of found) {
-      const before = ofKind.get(one.subject)
-      if (before?.found === one && before.isReported) continue
-      const { afterMs = 0, cause, ...shown } = one
+    for (const finding of found) {
+      const before = ofKind.get(finding.subject)
+      if (before?.found === finding && before.isReported) continue
+      const { afterMs = 0, cause, ...shown } = finding
       const known = before?.isReported === true || before?.found.cause === cause ? before : undefined
       const problem = { ...shown, kind, since: known?.problem.since ?? this.#clock.timeMs() }
       const foundAt = known?.foundAt ?? now
       const isReported = elapsedMs(foundAt, now) >= afterMs
       const order = before?.order ?? this.#count++
-      ofKind.set(one.subject, { found: one, problem, foundAt, isReported, delay: known?.delay, order })
+      ofKind.set(finding.subject, { found: finding, problem, foundAt, isReported, delay: known?.delay, order })
       if (isReported || before?.isReported) this.#listed = undefined
       if (isReported && known?.isReported !== true)
-        this.#log?.[one.level]({ event: kind, subject: one.subject }, one.message)
+        this.#log?.[finding.level]({ event: kind, subject: finding.subject }, finding.message)
     }
   }
 
@@ -142,7 +142,7 @@ export class Problems<K extends Kind = ProblemKind> {
   }
 }
 
-function worstFirst(a: Known<Kind>, b: Known<Kind>): number {
+function worstFirst(a: Known<AlertKind>, b: Known<AlertKind>): number {
   if (a.problem.level !== b.problem.level) return a.problem.level === 'error' ? -1 : 1
   return a.problem.since - b.problem.since || a.order - b.order
 }

@@ -59,7 +59,9 @@ export class ServiceProblems {
     const isSameTable = known?.endpointIndex.table.epochs === table.epochs && known.endpointIndex.maps === maps
     const isSame = isSameTable && known.isCut === isCut
     const were = isSame ? known.endpointIndex.configuration.services : []
-    const changed = configuration.services.filter((one, i) => were[i] !== one || known!.epochs[i] !== table.epochs[i])
+    const changed = configuration.services.filter(
+      (service, i) => were[i] !== service || known!.epochs[i] !== table.epochs[i],
+    )
     if (isSame && changed.length === 0) return false
     this.#before = { endpointIndex, epochs: table.epochs.slice(), isCut }
     const erring = [...this.#found].filter(([, { errorAt }]) => errorAt <= now)
@@ -70,7 +72,11 @@ export class ServiceProblems {
     for (const service of changed.filter(({ index }) => !templates.has(index))) {
       // An address that has never passed may fail only because of the cut. So it begins no error then, and ends none.
       const doubtsAbsent = isCut && !hadError.has(service.name)
-      const found = goOn(this.#found.get(service.index), findProblems(service, endpointIndex, doubtsAbsent), now)
+      const found = continueErrors(
+        this.#found.get(service.index),
+        findProblems(service, endpointIndex, doubtsAbsent),
+        now,
+      )
       if (KINDS.some((kind) => found[kind].length > 0)) this.#found.set(service.index, found)
       else this.#found.delete(service.index)
     }
@@ -83,18 +89,19 @@ export class ServiceProblems {
   }
 
   get all(): ReadonlyMap<ProblemKind, readonly FoundProblem[]> {
-    const isWanted = ({ about }: FoundProblem): boolean => !about.services?.some((one) => this.#idleHosts().has(one))
+    const isWanted = ({ about }: FoundProblem): boolean =>
+      !about.services?.some((service) => this.#idleHosts().has(service))
     const all = [...this.#found.values()]
     return new Map(KINDS.map((kind) => [kind, all.flatMap((found) => found[kind]).filter(isWanted)]))
   }
 }
 
 /** If only some clients of an unhealthy service recover, the error about the others follows without a gap. */
-function goOn(before: Followed | undefined, found: Found, now: number): Followed {
+function continueErrors(before: Followed | undefined, found: Found, now: number): Followed {
   const errors = found.service_unhealthy
   const earlier = before === undefined || errors.length === 0 ? Number.POSITIVE_INFINITY : before.errorAt
   if (earlier <= now)
-    return { ...found, errorAt: earlier, service_unhealthy: errors.map((one) => ({ ...one, afterMs: 0 })) }
+    return { ...found, errorAt: earlier, service_unhealthy: errors.map((problem) => ({ ...problem, afterMs: 0 })) }
   return { ...found, errorAt: errors.reduce((first, { afterMs = 0 }) => Math.min(first, now + afterMs), earlier) }
 }
 
@@ -122,13 +129,13 @@ function findProblems(service: Service, endpointIndex: EndpointIndex, doubtsAbse
   const unserved = listWith(true)
   const dead = unserved.length === 0 ? [] : listWith(false)
   const drained = unserved.filter(
-    (one) => !dead.some(({ dependants, family }) => one.dependants === dependants && one.family === family),
+    (group) => !dead.some(({ dependants, family }) => group.dependants === dependants && group.family === family),
   )
   const unhealthy = describe(dead, health, 'error', 'no healthy endpoints')
   const cause = dead.length === 0 ? '' : findLikelyCause(service, endpointIndex)
   return {
     unserved: unhealthy.subjects,
-    service_unhealthy: unhealthy.problems.map((one) => ({ ...one, message: one.message + cause })),
+    service_unhealthy: unhealthy.problems.map((problem) => ({ ...problem, message: problem.message + cause })),
     service_drained: describe(drained, health, 'warn', 'only drained endpoints').problems,
     pool_too_small: findSmallPools(service, health),
   }
@@ -170,7 +177,9 @@ function usesIpv4(
  */
 function neededBy({ service, families, area }: Dependants): readonly Family[] {
   if (area === undefined || families.includes('ipv4')) return families
-  const hasIpv4 = leafPools(service).some(({ endpoints }) => endpoints.some((one) => isCandidate(one, 'ipv4')))
+  const hasIpv4 = leafPools(service).some(({ endpoints }) =>
+    endpoints.some((endpoint) => isCandidate(endpoint, 'ipv4')),
+  )
   return hasIpv4 ? ['ipv4', ...families] : families
 }
 
@@ -184,7 +193,7 @@ function describe(
   const everybody = { ipv4: findEverybody(groups, 'ipv4'), ipv6: findEverybody(groups, 'ipv6') }
   const problems = new Map<string, FoundProblem>()
   const subjects = new Map<string, UnservedSubject>()
-  for (const group of groups.filter((one) => (everybody[one.family] ?? one) === one)) {
+  for (const group of groups.filter((candidate) => (everybody[candidate.family] ?? candidate) === candidate)) {
     const { dependants, family } = group
     const { service, pools } = dependants
     const area = everybody[family] === undefined ? dependants.area : undefined
@@ -218,7 +227,9 @@ function describe(
 
 /** If no client at all has an address of a family, one group speaks for the service. Clients without a fence come first. */
 function findEverybody(groups: readonly UnservedGroup[], family: Family): UnservedGroup | undefined {
-  const whole = groups.filter((one) => one.family === family && one.clients.length === one.dependants.clients.length)
+  const whole = groups.filter(
+    (group) => group.family === family && group.clients.length === group.dependants.clients.length,
+  )
   const [first] = whole
   if (first?.dependants.area === undefined) return first
   const dead = new Set(whole.flatMap(({ dependants }) => dependants.pools.map(({ pool }) => pool)))

@@ -26,7 +26,7 @@ export interface SiteLoss {
   readonly unknown?: string
 }
 
-type Standing = Pick<Peer, 'vantage' | 'name'>
+type ServerIdentity = Pick<Peer, 'vantage' | 'name'>
 
 /** One reason why users would, or might, notice the loss of a site. */
 interface Gap {
@@ -47,7 +47,7 @@ interface SiteGaps {
 type Fleet = FleetView & { readonly problems: Problems }
 
 /** Finds what the present fleet can lose, in a few sentences for each site. */
-export function predictLosses(fleet: Fleet, predictor: LossPredictor, self: Standing): readonly SiteLoss[] {
+export function predictLosses(fleet: Fleet, predictor: LossPredictor, self: ServerIdentity): readonly SiteLoss[] {
   return describeLosses(findGaps(fleet, predictor, self))
 }
 
@@ -64,10 +64,13 @@ export function describeLosses(gaps: readonly SiteGaps[]): readonly SiteLoss[] {
  * Finds every reason why users would notice the loss of each site. A server stands at the site that has the name of its vantage, else
  * outside all sites.
  */
-export function findGaps(fleet: Fleet, predictor: LossPredictor, self: Standing): readonly SiteGaps[] {
+export function findGaps(fleet: Fleet, predictor: LossPredictor, self: ServerIdentity): readonly SiteGaps[] {
   const { peers } = fleet
   const { configuration } = fleet.endpointIndex
-  const servers: readonly Standing[] = [self, ...peers.filter(({ kind, isAlive }) => kind === 'server' && isAlive)]
+  const servers: readonly ServerIdentity[] = [
+    self,
+    ...peers.filter(({ kind, isAlive }) => kind === 'server' && isAlive),
+  ]
   const siteNames = new Set(configuration.sites.map(({ name }) => name))
   // Without `health.vantage` the vantage is the server's name, which does not show where it stands.
   const unplaced = servers.filter(({ vantage, name }) => vantage === name && !siteNames.has(name))
@@ -116,10 +119,10 @@ function findMissing(fleet: Fleet, predictor: LossPredictor, site: number): Reco
   const { lost, kept } = withVotesOf(fleet, left)
   const loss = { how: 'failure', sites: [site] } as const
   const { unserved, following, unnoticed, overloads, possibleOverload } = predictor.predict(loss)
-  const rows = new Set(lost.values().filter((one) => siteOf(one) !== site && isInService(fleet, one)))
+  const rows = new Set(lost.values().filter((row) => siteOf(row) !== site && isInService(fleet, row)))
   const unconfirmed = rows.size === 0 ? [] : predictor.predict({ ...loss, rows }).unserved
   const named = new Set(unserved.map(({ name }) => name))
-  const stuck = [...kept].filter((one) => siteOf(one) === site && isInService(fleet, one))
+  const stuck = [...kept].filter((row) => siteOf(row) === site && isInService(fleet, row))
   const missing = [
     ...gapOf('unserved', 'no other site has healthy endpoints for', unserved),
     ...gapOf('alias', 'a cname or alias leads there, so the result is unknown for', following),
@@ -131,9 +134,9 @@ function findMissing(fleet: Fleet, predictor: LossPredictor, site: number): Reco
     ...gapOf(
       'unnoticed',
       'no other vantage would notice the loss of',
-      stuck.map((one) => ({ name: endpoints[one]!.id })),
+      stuck.map((row) => ({ name: endpoints[row]!.id })),
     ),
-    ...overloads.map((one) => ({ cause: `full:${one.sites}`, text: formatOverload(one) })),
+    ...overloads.map((overload) => ({ cause: `full:${overload.sites}`, text: formatOverload(overload) })),
   ]
   const unchecked = [...new Set(unnoticed.map(({ endpoint }) => endpoint.id))].map((name) => ({ name }))
   const doubts = gapOf('unchecked', 'endpoints without a check would stay in the answers:', unchecked)
@@ -161,7 +164,7 @@ export function predictLossOfStores(fleet: Fleet, predictor: LossPredictor): Omi
     const rows = withVotesOf(fleet, [voter]).lost
     // Such as one that only its own site reaches.
     const revived = endpoints.filter(
-      (one, row) => isDown(healthOf(table.health, row)) && isUpState(stateOn(one, voter.states)),
+      (endpoint, row) => isDown(healthOf(table.health, row)) && isUpState(stateOn(endpoint, voter.states)),
     )
     const who = voter.key === undefined ? 'this server' : `${voter.vantage}/${voter.name}`
     return [
@@ -195,7 +198,7 @@ function hasFailingSource({ problems }: Fleet): boolean {
 }
 
 /** All that the predictions of this file read besides the endpoint index, as the inputs of a `Memo`. */
-export function inputsOfLosses(fleet: Fleet, { health, maps, measured }: PredictedState): readonly unknown[] {
+export function lossPredictionInputs(fleet: Fleet, { health, maps, measured }: PredictedState): readonly unknown[] {
   const { prober, peers, endpointIndex } = fleet
   const inputs: unknown[] = [health.cells, health.roundTrips, maps, hasFailingSource(fleet)]
   inputs.push(prober.isCut, prober.states(endpointIndex.list))

@@ -1,10 +1,10 @@
 import { isUpState, positionsIn } from '@windrose/health'
 import { healthOf, isHealthy } from '@windrose/steering'
-import { LastResult } from '@windrose/system'
+import { Memo } from '@windrose/system'
 import { formatFirst } from '@windrose/text'
 import type { IndexedEndpoint } from '../table/endpoint-index.ts'
 import type { FleetView } from '../verdicts/fleet-view.ts'
-import { isUnreached } from '../votes/unreached-targets.ts'
+import { isMostlyUnreached } from '../votes/unreached-targets.ts'
 import type { FoundNote } from './problems.ts'
 
 /** The notes about healthy endpoints that most vantages have never reached. */
@@ -26,7 +26,7 @@ export function findUnreachedAddresses(fleet: FleetView): UnreachedAddresses {
     for (const [id, reach] of unreached.targets) {
       const position = positionsIn(list).get(id)
       if (position === undefined || !isUpState(votes.global[position]!)) continue
-      if (isUnreached(reach)) for (const endpoint of endpointsOf[position]!) found.set(endpoint, reach.failing)
+      if (isMostlyUnreached(reach)) for (const endpoint of endpointsOf[position]!) found.set(endpoint, reach.failing)
       else awaitsVantages ||= reach.failing.length + reach.awaited > reach.reached.length
     }
     const healthy = found
@@ -39,7 +39,7 @@ export function findUnreachedAddresses(fleet: FleetView): UnreachedAddresses {
       ({ index }) => configuration.services[configuration.endpoints[index]!.service]!.name,
     )
     const notes = [...byService].map(([service, endpoints]) => {
-      const names = endpoints.map((one) => `${one.id} (not from ${formatFirst(found.get(one)!, NAMED)})`)
+      const names = endpoints.map((endpoint) => `${endpoint.id} (not from ${formatFirst(found.get(endpoint)!, NAMED)})`)
       const verb = endpoints.every(({ id }) => unreached.endpoints.has(id)) ? 'avoids' : 'answers with'
       const message = `service ${service} ${verb} addresses that most vantages have never reached: ${formatFirst(names, NAMED)}; open the firewall, or set "vantages" in the check`
       return { subject: service, about: { services: [service] }, message }
@@ -48,5 +48,5 @@ export function findUnreachedAddresses(fleet: FleetView): UnreachedAddresses {
   })
 }
 
-const FOUND = new LastResult<UnreachedAddresses>()
+const FOUND = new Memo<UnreachedAddresses>()
 const NAMED = 3

@@ -3,11 +3,11 @@ import type { Prober } from '@windrose/agent'
 import { type ProbeTarget, packDetails, sumFailures, TargetState } from '@windrose/health'
 import { healthOf, packedRows } from '@windrose/steering'
 import type { Replicator } from '@windrose/store'
-import { LastResult } from '@windrose/system'
+import { Memo } from '@windrose/system'
 import { comparedBits, countComparable } from '../table/comparable-cells.ts'
 import type { EndpointIndex } from '../table/endpoint-index.ts'
 import type { KnownVerdicts } from '../table/known-verdicts.ts'
-import { DoubtExchange, type DoubtingProber, type Requests } from './doubt-exchange.ts'
+import { DoubtExchange, type DoubtingProber, type ProbeRequests } from './doubt-exchange.ts'
 import { packMarks } from './entries/passive-marks.ts'
 import { SelfReport } from './entries/self-report.ts'
 import type { ServerBody } from './entries/server-body.ts'
@@ -16,16 +16,16 @@ import { SourceDigest } from './keyed/source-digest.ts'
 import { packedStates } from './peers.ts'
 import type { ReplicationOptions } from './replication-options.ts'
 import { ServerTrust } from './server-trust.ts'
-import type { Findings } from './twins/findings.ts'
+import type { TargetFindings } from './twins/findings.ts'
 import { LentVotes, type OtherTargets, type OwnResults } from './twins/lent-votes.ts'
 
-type Listeners = Pick<Replicator, 'publish' | 'publishPart' | 'received'>
+type Publisher = Pick<Replicator, 'publish' | 'publishPart' | 'received'>
 type About = Pick<ReplicationOptions, 'self' | 'version' | 'commit' | 'queryRates' | 'stores' | 'sign' | 'trust'>
 type OwnStates = Pick<Prober, 'isCut' | 'stats'> & OwnResults & DoubtingProber
 
 /** Sends this server's check results and the digest of its verdicts to the others. */
 export class Announcer {
-  readonly #replicator: Listeners
+  readonly #replicator: Publisher
   readonly #prober: OwnStates
   readonly #about: About
   readonly #report: SelfReport
@@ -40,7 +40,7 @@ export class Announcer {
   #digest = { text: '', at: 0 }
   #detailed = { revision: -1, hash: '', at: Number.NEGATIVE_INFINITY }
 
-  constructor(replicator: Listeners, prober: OwnStates, others: OtherTargets, about: About) {
+  constructor(replicator: Publisher, prober: OwnStates, others: OtherTargets, about: About) {
     this.#replicator = replicator
     this.#prober = prober
     this.#about = about
@@ -60,7 +60,7 @@ export class Announcer {
     { endpointIndex, verdicts }: { readonly endpointIndex: EndpointIndex; readonly verdicts: KnownVerdicts },
     vantages: readonly string[],
     more: Pick<ServerBody, 'load' | 'shares' | 'steady' | 'uptime' | 'zones'>,
-    { now, timeMs, requests }: { readonly now: number; readonly timeMs: number; readonly requests: Requests },
+    { now, timeMs, requests }: { readonly now: number; readonly timeMs: number; readonly requests: ProbeRequests },
   ): ServerBody {
     const { list, targets, configuration } = endpointIndex
     const { isCut } = this.#prober
@@ -72,13 +72,13 @@ export class Announcer {
     const states: ServerBody['words'] = Object.fromEntries(
       lists.flatMap((voted) => Object.entries(packedStates(voted, results.states(voted)))),
     )
-    const { counted, early, sampled }: Findings = isCut ? {} : results.findings()
+    const { counted, early, sampled }: TargetFindings = isCut ? {} : results.findings()
     const passive = packMarks(lists, results.passive())
     const text = `${isCut} ${Object.values(states)} ${JSON.stringify([passive, counted, early, sumFailures(sampled)])}`
     const { version, commit, queryRates } = this.#about
     const queries = queryRates === undefined ? {} : { queries: queryRates() }
     const { revision, bareRevision } = configuration
-    const digest = digestOf(endpointIndex)
+    const digest = verdictDigest(endpointIndex)
     if (digest !== this.#digest.text) this.#digest = { text: digest, at: timeMs }
     const lived = Math.round(now)
     const report = this.#report.make(withoutState(targets, own), now, timeMs)
@@ -131,7 +131,7 @@ export class Announcer {
 }
 
 /** A digest of all verdicts that a server steers by. Servers with the same revision and digest give the same answers. */
-export function digestOf({ configuration, table }: EndpointIndex): string {
+export function verdictDigest({ configuration, table }: EndpointIndex): string {
   const count = countComparable(configuration.endpoints)
   return DIGESTS.of(table, [packedRows(table.health, count)], () => {
     const verdicts = new Uint8Array(count)
@@ -140,7 +140,7 @@ export function digestOf({ configuration, table }: EndpointIndex): string {
   })
 }
 
-const DIGESTS = new LastResult<string>()
+const DIGESTS = new Memo<string>()
 
 /** A check that cannot run leaves its target without a state, so the details of all others need not be read. */
 function* withoutState(targets: readonly ProbeTarget[], states: Uint8Array): Generator<ProbeTarget> {

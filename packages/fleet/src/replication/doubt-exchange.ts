@@ -32,7 +32,7 @@ export class DoubtExchange {
   }
 
   /** The fields for the next beat, and whether the others should hear of it at once. `now` is in milliseconds of LivedClock. */
-  tell(now: number, wanted: Requests = {}): { readonly fields: Fields; readonly isUrgent: boolean } {
+  tell(now: number, wanted: ProbeRequests = {}): { readonly fields: Fields; readonly isUrgent: boolean } {
     const added = this.#prober.takeDoubts().map((id) => ({ id, at: now }))
     const all = [...this.#own.filter(({ at }) => now - at < BEAT_MS), ...added]
     // A suspicion must not displace a doubt, which may be about a dead site.
@@ -49,7 +49,7 @@ export class DoubtExchange {
     return { fields: { ...(doubts.length > 0 && { doubts }), ...requests }, isUrgent: added.length > 0 || isNew }
   }
 
-  #ask({ compared = [], awaited = [] }: Requests): void {
+  #ask({ compared = [], awaited = [] }: ProbeRequests): void {
     const marked = [...compared.map((id) => `${COMPARISON}${id}`), ...awaited.map((id) => `${AWAITED}${id}`)]
     if (marked.length > 0) this.#prober.hearDoubts(marked)
   }
@@ -75,7 +75,7 @@ export class DoubtExchange {
 
   /** For an agent: takes the probes that servers ask for, once for each beat. A server makes its own requests. */
   hearRequests(servers: readonly PeerEntry[]): void {
-    for (const fields of servers.map(({ body }) => fieldsOf(body)).filter((one) => !this.#beats.has(one))) {
+    for (const fields of servers.map(({ body }) => fieldsOf(body)).filter((beat) => !this.#beats.has(beat))) {
       this.#beats.add(fields)
       this.#ask(readRequests(fields))
     }
@@ -99,17 +99,17 @@ export class DoubtExchange {
 }
 
 /** The ids of the targets for which a server wants more probes. */
-export type Requests = Readonly<Partial<Record<'compared' | 'awaited', readonly string[]>>>
-type Fields = Requests & { readonly doubts?: readonly string[] }
+export type ProbeRequests = Readonly<Partial<Record<'compared' | 'awaited', readonly string[]>>>
+type Fields = ProbeRequests & { readonly doubts?: readonly string[] }
 
-function readRequests(fields: Readonly<Record<string, unknown>>): Requests {
+function readRequests(fields: Readonly<Record<string, unknown>>): ProbeRequests {
   const compared = textsIn(fields['compared'], COMPARED_MAX)
   const awaited = textsIn(fields['awaited'], AWAITED_MAX)
   return { ...(compared.length > 0 && { compared }), ...(awaited.length > 0 && { awaited }) }
 }
 
 function textsIn(value: unknown, max: number): readonly string[] {
-  return Array.isArray(value) ? value.slice(0, max).filter((one) => typeof one === 'string') : []
+  return Array.isArray(value) ? value.slice(0, max).filter((element) => typeof element === 'string') : []
 }
 
 const DOUBTS_MAX = 32

@@ -21,7 +21,8 @@ const drain = ({ fleet }: TestServer, id: string): Promise<void> =>
   fleet.override({ id, target: { kind: 'site', site: id }, action: 'drain', reason: '', author: '', createdAt: EPOCH })
 const drainsOf = ({ fleet }: TestServer): string[] => fleet.overrides.inForce.map(({ id }) => id).sort()
 const peersOf = ({ fleet }: TestServer): string[] => fleet.peers.map(({ name }) => name).sort()
-const problemsOf = ({ fleet }: TestServer): string[] => fleet.problems.all.map((one) => `${one.kind} ${one.subject}`)
+const problemsOf = ({ fleet }: TestServer): string[] =>
+  fleet.problems.all.map((problem) => `${problem.kind} ${problem.subject}`)
 
 /** Its beats lack the field `zones` from now on. */
 function hideZones(server: TestServer): TestServer {
@@ -68,7 +69,9 @@ test('a fleet that replaces its only zone stays one: through a reload, a crash, 
   const ns4 = start('ns4', RENAMED)
   await drain(ns3, 'fra')
   await passTogether(20, ns4, ns1, ns2, ns3)
-  expect([ns1, ns2, ns3, ns4].map((one) => [drainsOf(one), peersOf(one).length])).toEqual(Array(4).fill([['fra'], 3]))
+  expect([ns1, ns2, ns3, ns4].map((member) => [drainsOf(member), peersOf(member).length])).toEqual(
+    Array(4).fill([['fra'], 3]),
+  )
 })
 
 test('a new server and one without its disk take the overrides of dead servers of their own fleet only', async () => {

@@ -8,7 +8,7 @@ import { type TwinsOf, withTwins } from './twins/findings.ts'
 import { NO_TWINS, type TwinIds } from './twins/twin-targets.ts'
 
 /** The results in a beat. */
-export interface Declared {
+export interface BeatResults {
   /** This server's common list when the beat was read. */
   readonly list: TargetList
   /** By position in `list`. */
@@ -30,11 +30,11 @@ interface Reading {
 }
 
 /** All results of one process. */
-export interface Votes {
+export interface ProcessVotes {
   readonly start: number
   readonly keyed: VotesReader
   readonly row: StateRow
-  declared: Declared
+  declared: BeatResults
   /** When its beat last had a known list, in milliseconds of LivedClock. */
   placedAt: number
   /** Only of an agent: what was last read. */
@@ -50,7 +50,12 @@ export interface Votes {
  * Begins the votes of a process. The first beat of a process arrives before its votes by id. Until then, those of the process `before` it
  * count, if they just did.
  */
-export function openVotes(start: number, declared: Declared, before: Votes | undefined, fronts: FrontIndex): Votes {
+export function openVotes(
+  start: number,
+  declared: BeatResults,
+  before: ProcessVotes | undefined,
+  fronts: FrontIndex,
+): ProcessVotes {
   const findState = (id: string, position?: number): TargetState => {
     const state = stateOf(votes, id, position)
     if (state !== TargetState.none) return state
@@ -63,7 +68,7 @@ export function openVotes(start: number, declared: Declared, before: Votes | und
     return front === undefined ? state : findState(front)
   })
   const keyed = before?.keyed.isCurrent ? before.keyed : new VotesReader()
-  const votes: Votes = {
+  const votes: ProcessVotes = {
     start,
     keyed,
     row,
@@ -80,7 +85,7 @@ export function openVotes(start: number, declared: Declared, before: Votes | und
  * The entry of a process whose votes count. An agent that was stopped is often back in a second. So its last beat counts for as long as
  * that of a silent one would.
  */
-export function entryThatCounts(latest: PeerEntry, votes: Votes | undefined, now: number): PeerEntry {
+export function entryThatCounts(latest: PeerEntry, votes: ProcessVotes | undefined, now: number): PeerEntry {
   const last = votes?.last?.entry
   return last !== undefined && fieldsOf(latest.body)['left'] === true && isRecent(last, now) ? last : latest
 }
@@ -90,7 +95,7 @@ export function entryThatCounts(latest: PeerEntry, votes: Votes | undefined, now
  * elsewhere would then make a tie. So where it has no state, its last "up" counts for as long as that of a silent agent would. `known` are
  * its votes at the step before.
  */
-export function bridgeGap(votes: Votes, known: Votes | undefined, entry: PeerEntry, now: number): void {
+export function bridgeGap(votes: ProcessVotes, known: ProcessVotes | undefined, entry: PeerEntry, now: number): void {
   const last = known?.last
   const before = votes.bridge
   const listsOf = ({ body }: PeerEntry): string => Object.keys(fieldsOf(fieldsOf(body)['words'])).join()
@@ -104,20 +109,20 @@ function isRecent({ receivedAt }: PeerEntry, now: number): boolean {
   return now - receivedAt < SILENCE_MS
 }
 
-function bridgedStateOf({ bridge }: Votes, id: string): TargetState {
+function bridgedStateOf({ bridge }: ProcessVotes, id: string): TargetState {
   const state = bridge?.states[positionsIn(bridge.list).get(id) ?? -1] ?? TargetState.none
   return isUpState(state) ? (state as TargetState) : TargetState.none
 }
 
 /** The ids of the targets that a process finds passive. */
-export function marksOf(votes: Votes): ReadonlySet<string> {
+export function passiveTargetsOf(votes: ProcessVotes): ReadonlySet<string> {
   const { declared, keyed, twins } = votes
   if (keyed.passive.size === 0 && twins === NO_TWINS) return declared.passive
   return new Set(withTwins([...declared.passive, ...keyed.passive], borrowersIn(votes)))
 }
 
 /** The targets of this server for which the vote of a process on a twin or a front counts, by the id of that one. */
-export function borrowersIn(votes: Votes): TwinsOf {
+export function borrowersIn(votes: ProcessVotes): TwinsOf {
   const lacksState = (id: string): boolean => stateOf(votes, id) === TargetState.none
   return (lender) => [
     ...(votes.twins.ours.get(lender) ?? []).filter((id) => lacksState(id) && findTwin(votes, id) === lender),
@@ -129,20 +134,24 @@ export function borrowersIn(votes: Votes): TwinsOf {
  * The vote of a process on a target. While a new configuration is rolled out, a target may be in the common list of one process and not in
  * that of another.
  */
-function stateOf({ declared: { list, states, byId }, isBehind, keyed }: Votes, id: string, position = -1): TargetState {
+function stateOf(
+  { declared: { list, states, byId }, isBehind, keyed }: ProcessVotes,
+  id: string,
+  position = -1,
+): TargetState {
   const placed = list.ids[position] === id ? position : positionsIn(list).get(id)
   const state = (placed === undefined ? byId?.get(id) : states[placed]) ?? TargetState.none
   return state !== TargetState.none || isBehind ? (state as TargetState) : keyed.state(id)
 }
 
 /** The twin whose state counts for a target that has none. A process with an entry for the target abstains on purpose. */
-function findTwin(votes: Votes, id: string): string | undefined {
+function findTwin(votes: ProcessVotes, id: string): string | undefined {
   return votes.twins.theirs
     .get(id)
     ?.find((twin) => !votes.keyed.has(id) && twinStateOf(votes, twin) !== TargetState.none)
 }
 
-function twinStateOf(votes: Votes, twin: string): TargetState {
+function twinStateOf(votes: ProcessVotes, twin: string): TargetState {
   const state = stateOf(votes, twin)
   return state === TargetState.down && votes.declared.mayBeOnTrial ? TargetState.none : state
 }

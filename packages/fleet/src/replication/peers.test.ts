@@ -1,4 +1,4 @@
-import { findFront, listTargets, makeProbeTarget, packDetails, TargetState } from '@windrose/health'
+import { createTargetList, findFront, makeProbeTarget, packDetails, TargetState } from '@windrose/health'
 import type { PeerEntry } from '@windrose/store'
 import { SILENCE_MS } from '@windrose/system'
 import { TCP } from '../testing/fleet.ts'
@@ -9,15 +9,15 @@ test('a process that falls silent is reported as lost, but not one that was stop
     const entry = { key: `agent:eu/${name}`, start: 1, receivedAt: 0, body, parts: new Map(), versions: new Map() }
     return { kind: 'agent', vantage: 'eu', name, ...entry } as unknown as PeerEntry
   }
-  const received = new Map([agent('lost', {}), agent('stopped', { left: true })].map((one) => [one.name, one]))
+  const received = new Map([agent('lost', {}), agent('stopped', { left: true })].map((peer) => [peer.name, peer]))
   const known = new Peers(() => received).all(60_000)
   expect(known.map(({ name, isAlive }) => [name, isAlive])).toEqual([['lost', false]])
 })
 
 describe('a peer whose beat names a list of targets that has not arrived', () => {
   const { none, up, down } = TargetState
-  const known = listTargets(['a', 'b'])
-  const unknown = listTargets(['a', 'b', 'c'])
+  const known = createTargetList(['a', 'b'])
+  const unknown = createTargetList(['a', 'b', 'c'])
   const received = new Map()
   let peers: Peers
   const hear = (now, list, start = 1) => {
@@ -38,7 +38,7 @@ describe('a peer whose beat names a list of targets that has not arrived', () =>
   })
 
   test('keeps its votes on the right targets when the list of this server changes too', () => {
-    const own = listTargets(['0', 'a', 'b'])
+    const own = createTargetList(['0', 'a', 'b'])
     peers.setList(own, own)
     expect(hear(1000, unknown)).toEqual([none, down, up])
   })
@@ -51,7 +51,7 @@ describe('a peer whose beat names a list of targets that has not arrived', () =>
 describe('a server with other targets', () => {
   const { none, up, down } = TargetState
   const targetsOf = (...hosts) => hosts.map((host) => makeProbeTarget(`192.0.2.${host}`, 'ipv4', TCP))
-  const listOf = (...hosts) => listTargets(targetsOf(...hosts).map(({ id }) => id))
+  const listOf = (...hosts) => createTargetList(targetsOf(...hosts).map(({ id }) => id))
 
   /** It has written the results and reasons for one list. This server has had the `own` lists, one after the other. */
   function hear(list, ...own) {
@@ -70,7 +70,7 @@ describe('a server with other targets', () => {
       versions: new Map(),
     }
     const peers = new Peers(() => new Map([[entry.key, entry]]))
-    for (const one of own) peers.setList(one, one)
+    for (const list of own) peers.setList(list, list)
     const states = [...peers.all(0)[0].states]
     return { states, isUp: states.map((_, position) => peers.details(entry.key)(position)?.isUp) }
   }
@@ -96,8 +96,8 @@ test('a process that lacks the target of an application votes by its front', () 
     makeProbeTarget('192.0.2.1', 'ipv4', { ...TCP, application }),
   )
   const front = findFront(shop)
-  const theirs = listTargets([front.id, blog.id])
-  const ours = listTargets([front.id, blog.id, shop.id])
+  const theirs = createTargetList([front.id, blog.id])
+  const ours = createTargetList([front.id, blog.id, shop.id])
   const states = Uint8Array.from(theirs.ids, (id) => (id === blog.id ? down : up))
   const details = packDetails(theirs.ids.map((id) => ({ isUp: id === front.id, reason: id })))
   const body = { words: packedStates(theirs, states), early: { [front.id]: 50 } }

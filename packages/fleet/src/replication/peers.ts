@@ -1,8 +1,8 @@
 import {
   type CountedProbes,
+  createTargetList,
   type DetailLookup,
   findUnreliable,
-  listTargets,
   type ProbeTarget,
   packStates,
   positionsIn,
@@ -13,14 +13,22 @@ import {
   unpackStates,
 } from '@windrose/health'
 import type { PeerEntry } from '@windrose/store'
-import { LastResult, SILENCE_MS, writerKey } from '@windrose/system'
+import { Memo, SILENCE_MS, writerKey } from '@windrose/system'
 import { fieldsOf } from './entries/fields-of.ts'
 import { unpackMarks } from './entries/passive-marks.ts'
-import { readPublished } from './entries/published-checks.ts'
+import { readPublishedChecks } from './entries/published-checks.ts'
 import { readServerBody, type ServerBody } from './entries/server-body.ts'
 import { FrontIndex } from './front-index.ts'
 import type { VotesReader } from './keyed/keyed-votes.ts'
-import { borrowersIn, bridgeGap, type Declared, entryThatCounts, marksOf, openVotes, type Votes } from './peer-votes.ts'
+import {
+  type BeatResults,
+  borrowersIn,
+  bridgeGap,
+  entryThatCounts,
+  openVotes,
+  type ProcessVotes,
+  passiveTargetsOf,
+} from './peer-votes.ts'
 import { repeatFindings, withTwins } from './twins/findings.ts'
 import { NO_TWINS, type TwinIds, TwinTargets } from './twins/twin-targets.ts'
 
@@ -62,14 +70,17 @@ export interface Peer {
 export class Peers {
   readonly #received: () => ReadonlyMap<string, PeerEntry>
   /** This server's target lists, the present one first. For a moment after a change, peers still use an old one. */
-  #lists: readonly [TargetList, ...TargetList[]] = [listTargets([])]
+  #lists: readonly [TargetList, ...TargetList[]] = [createTargetList([])]
   /** The present list with the targets of sources. */
   #all: TargetIds = { ids: [] }
-  readonly #votes = new Map<string, Votes>()
+  readonly #votes = new Map<string, ProcessVotes>()
   /** Target lists of other servers, by the object that they were read from. */
   #published: ReadonlyMap<unknown, TargetList> = new Map()
   /** What was last read, by writer: most writers send the same at every beat. */
-  readonly #read = new Map<string, { readonly from: unknown; readonly body: ServerBody; readonly declared: Declared }>()
+  readonly #read = new Map<
+    string,
+    { readonly from: unknown; readonly body: ServerBody; readonly declared: BeatResults }
+  >()
   readonly #details = new Map<string, { readonly from: unknown; readonly lookup: DetailLookup }>()
 
   readonly #twinTargets = new TwinTargets()
@@ -92,7 +103,7 @@ export class Peers {
 
   /** Takes the part `checks` of the process that ran before this one. Agents still vote in its list. */
   recall(body: unknown): void {
-    const { list } = readPublished(body)
+    const { list } = readPublishedChecks(body)
     if (this.#listOf(list.hash) === undefined) this.#lists = [...this.#lists, list]
     this.#twinTargets.recall(body)
     this.#readAgain()
@@ -119,27 +130,27 @@ export class Peers {
     for (const key of this.#votes.keys()) if (!received.has(key)) this.#votes.delete(key)
     return [...received.values()].flatMap((latest) => {
       const key = writerKey(latest)
-      const one = entryThatCounts(latest, this.#votes.get(key), now)
-      const ageMs = now - one.receivedAt
-      const { body: sent, declared } = this.#readBody(key, one)
+      const entry = entryThatCounts(latest, this.#votes.get(key), now)
+      const ageMs = now - entry.receivedAt
+      const { body: sent, declared } = this.#readBody(key, entry)
       if (sent.left) return []
-      const votes = this.#readVotes(one, declared, ageMs < SILENCE_MS && !sent.cut, now)
+      const votes = this.#readVotes(entry, declared, ageMs < SILENCE_MS && !sent.cut, now)
       const borrowsNothing = twins === NO_TWINS && this.#fronts.isEmpty
       const body = borrowsNothing ? sent : { ...sent, ...repeatFindings(sent, borrowersIn(votes)) }
       const states = body.cut ? new Uint8Array(this.#all.ids.length) : votes.row.of(this.#all)
-      if (one.kind === 'agent') votes.last = { entry: { ...one }, list: this.#all, states }
+      if (entry.kind === 'agent') votes.last = { entry: { ...entry }, list: this.#all, states }
       return {
         key,
-        kind: one.kind,
-        vantage: one.vantage,
-        name: one.name,
-        start: one.start,
+        kind: entry.kind,
+        vantage: entry.vantage,
+        name: entry.name,
+        start: entry.start,
         isAlive: ageMs < SILENCE_MS,
         ageMs,
-        knownMs: now - one.since,
+        knownMs: now - entry.since,
         body,
         states,
-        passive: marksOf(votes),
+        passive: passiveTargetsOf(votes),
         counted: body.counted,
         isBehind: votes.isBehind,
         lacksList: votes.declared.lacksList === true,
@@ -179,7 +190,7 @@ export class Peers {
     return keyed?.isCurrent ? keyed : undefined
   }
 
-  #readVotes(writer: PeerEntry, latest: Declared, isVoting: boolean, now: number): Votes {
+  #readVotes(writer: PeerEntry, latest: BeatResults, isVoting: boolean, now: number): ProcessVotes {
     const known = this.#votes.get(writer.key)
     const votes = known?.start === writer.start ? known : openVotes(writer.start, latest, known, this.#fronts)
     this.#votes.set(writer.key, votes)
@@ -237,7 +248,10 @@ export class Peers {
     return (position) => (placed[position] === undefined ? undefined : lookup(placed[position]))
   }
 
-  #readBody(key: string, { body: from, kind }: PeerEntry): { readonly body: ServerBody; readonly declared: Declared } {
+  #readBody(
+    key: string,
+    { body: from, kind }: PeerEntry,
+  ): { readonly body: ServerBody; readonly declared: BeatResults } {
     const known = this.#read.get(key)
     if (known !== undefined && known.from === from) return known
     const body = readServerBody(from)
@@ -249,7 +263,7 @@ export class Peers {
     return read
   }
 
-  #unpack({ words, passive: marks }: ServerBody, kind: Peer['kind']): Declared {
+  #unpack({ words, passive: marks }: ServerBody, kind: Peer['kind']): BeatResults {
     const passive = unpackMarks(marks, (hash) => this.#listOf(hash))
     const [list] = this.#lists
     const { hash: own, ids } = list
@@ -277,7 +291,7 @@ export class Peers {
     for (const { kind, parts } of received.values()) {
       const body = parts.get('checks')?.body
       if (kind === 'server' && body !== undefined)
-        published.set(body, this.#published.get(body) ?? readPublished(body).list)
+        published.set(body, this.#published.get(body) ?? readPublishedChecks(body).list)
     }
     const isNew = published.keys().some((body) => !this.#published.has(body))
     this.#published = published
@@ -301,7 +315,7 @@ export function packedStates(list: TargetList, states: Uint8Array): Readonly<Rec
 }
 
 const OLD_LISTS = 4
-const PUBLISHED = new LastResult<readonly TargetList[]>()
+const PUBLISHED = new Memo<readonly TargetList[]>()
 
 /** Whether a process votes. It does while its beats arrive and it is not cut off. */
 export function isVoting({ isAlive, body }: Peer): boolean {

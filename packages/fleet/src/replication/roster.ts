@@ -3,7 +3,7 @@ import { type FleetKeys, readWriterKey, writerKey } from '@windrose/system'
 import * as z from 'zod'
 import { fieldsOf } from './entries/fields-of.ts'
 import { goodFields, TIME } from './entries/foreign-data.ts'
-import type { SharedPart, Sharing } from './entries/part-sharing.ts'
+import type { PartSharing, SharedPart } from './entries/part-sharing.ts'
 import { NO_MARKS } from './entries/passive-marks.ts'
 import { readServerBody } from './entries/server-body.ts'
 import type { Peer } from './peers.ts'
@@ -45,7 +45,7 @@ export class Roster {
   #published = '{}'
   #members: readonly Peer[] = []
 
-  constructor(options: RosterOptions, parts: Sharing) {
+  constructor(options: RosterOptions, parts: PartSharing) {
     this.#options = options
     this.#part = parts.share('missed', { read: (body) => ROSTER.parse(body) })
     this.#heard = new Map(Object.entries(ROSTER.parse(options.saved?.roster)))

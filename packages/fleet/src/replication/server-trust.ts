@@ -1,5 +1,5 @@
 import { hash, type KeyObject } from 'node:crypto'
-import { type FleetKeys, formatPublicKey, isReplicas, LastResult, memberOf, writerKey } from '@windrose/system'
+import { type FleetKeys, formatPublicKey, isReplicas, Memo, memberOf, writerKey } from '@windrose/system'
 import { formatFirst } from '@windrose/text'
 import type { Peer } from './peers.ts'
 import type { ReplicationOptions } from './replication-options.ts'
@@ -10,8 +10,8 @@ import type { ReplicationOptions } from './replication-options.ts'
  */
 export class ServerTrust {
   readonly #options: Pick<ReplicationOptions, 'self' | 'stores' | 'sign' | 'trust'>
-  readonly #trusted = new LastResult<string>()
-  readonly #own = new LastResult<readonly string[]>()
+  readonly #trusted = new Memo<string>()
+  readonly #own = new Memo<readonly string[]>()
 
   constructor(options: Pick<ReplicationOptions, 'self' | 'stores' | 'sign' | 'trust'>) {
     this.#options = options
@@ -37,7 +37,7 @@ export class ServerTrust {
     const members = [self.name, '*'].map((name) => writerKey({ kind: 'server', vantage: self.vantage, name }))
     const own = this.#own.of(this, [key], () => (key ? members.map((member) => fingerprintOf(member, key)) : []))
     const lacksOwn = (trusts: string | undefined): boolean =>
-      trusts !== undefined && !own.some((one) => trusts.includes(one))
+      trusts !== undefined && !own.some((fingerprint) => trusts.includes(fingerprint))
     const ignoring = peers.flatMap(({ isAlive, vantage, name, body }) =>
       isAlive && lacksOwn(body.trusts) ? `${vantage}/${name}` : [],
     )

@@ -2,7 +2,7 @@ import type { ProbeTarget } from '@windrose/health'
 import type { Replicator } from '@windrose/store'
 import type { EndpointIndex } from '../table/endpoint-index.ts'
 import { targetsBetween, targetsToProbe } from './entries/placed-targets.ts'
-import { printPublished } from './entries/published-checks.ts'
+import { toPublishedChecks } from './entries/published-checks.ts'
 import type { FleetProber } from './fleet-prober.ts'
 import { TargetPublisher } from './keyed/wanted-targets.ts'
 
@@ -24,7 +24,7 @@ export class TargetDistributor {
     const targets = this.#allOf(endpointIndex)
     this.#prober.setTargets(targets, controlOf(endpointIndex))
     this.#wants.set(targets.slice(common.ids.length))
-    this.#replicator.publishPart('checks', printPublished(common, targets.slice(0, common.ids.length)), true)
+    this.#replicator.publishPart('checks', toPublishedChecks(common, targets.slice(0, common.ids.length)), true)
   }
 
   /** Sends only the difference. Both must have the same common list. */

@@ -3,10 +3,10 @@ import {
   type Check,
   type CheckRule,
   changedPositions,
+  createTargetList,
   evaluateRule,
   findFront,
   leavesOf,
-  listTargets,
   type ProbeTarget,
   positionsIn,
   renewList,
@@ -100,11 +100,11 @@ export function reindexChanged(
   const endpointsOf = before.endpointsOf.slice(0, targets.length)
   for (const [position, gained] of joined) {
     if (position >= targets.length) continue
-    const kept = (before.usersOf[position] ?? []).filter((one) => endpoints[one.index] === one)
+    const kept = (before.usersOf[position] ?? []).filter((user) => endpoints[user.index] === user)
     usersOf[position] = [...kept, ...gained].sort((a, b) => a.index - b.index)
     endpointsOf[position] = countingOn(position, usersOf[position])
   }
-  const isPushed = moved.some((i) => [before.targets[i], targets[i]].some((one) => one?.check.type === 'push'))
+  const isPushed = moved.some((i) => [before.targets[i], targets[i]].some((target) => target?.check.type === 'push'))
   const pushing = isPushed ? findPushing(targets) : before.pushing
   return { ...before, configuration, table, list, targets, pushing, endpoints, usersOf, endpointsOf }
 }
@@ -169,7 +169,7 @@ export function indexEndpoints(
   maps: readonly ClientMap[] = [],
 ): EndpointIndex {
   const byId = mapWithFronts(configuration.probeTargets)
-  const common = listTargets(byId.keys())
+  const common = createTargetList(byId.keys())
   for (const [id, probe] of mapWithFronts(configuration.endpoints.flatMap(({ probes = [] }) => probes)))
     byId.getOrInsert(id, probe)
   const list = { ids: [...common.ids, ...[...byId.keys()].slice(common.ids.length)] }
@@ -223,6 +223,6 @@ export function stateOn({ rule, positions }: IndexedEndpoint, states: Uint8Array
 }
 
 /** The address family of an endpoint. A name counts as IPv4. */
-export function familyOf({ kind }: Endpoint): Family {
+export function endpointFamily({ kind }: Endpoint): Family {
   return kind === 'ipv6' ? 'ipv6' : 'ipv4'
 }

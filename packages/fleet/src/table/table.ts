@@ -26,7 +26,7 @@ export function createTable({
 }: Pick<Configuration, 'endpoints' | 'services' | 'sites' | 'health'>): Table {
   return {
     health: {
-      ...createHealthTable(endpoints.length, viewsOf(health), SharedArrayBuffer),
+      ...createHealthTable(endpoints.length, viewVantages(health), SharedArrayBuffer),
       seenAt: new Float64Array(new SharedArrayBuffer(8)),
     },
     epochs: new Int32Array(new SharedArrayBuffer(services.length * 4)),
@@ -62,6 +62,9 @@ export function copyTable({ health, epochs, shares }: Table): Table {
 }
 
 /** The vantages whose views are rows of the table, after the global one. */
-export function viewsOf({ views, vantages }: Pick<Configuration['health'], 'views' | 'vantages'>): readonly string[] {
+export function viewVantages({
+  views,
+  vantages,
+}: Pick<Configuration['health'], 'views' | 'vantages'>): readonly string[] {
   return views === 'off' ? [] : vantages.map(({ name }) => name)
 }

@@ -1,5 +1,5 @@
 import {
-  allOf,
+  allChecksRule,
   type Check,
   makeProbeTarget,
   type ProbeTarget,
@@ -15,7 +15,7 @@ import {
   isDrained,
   type Service,
   UNPLACED,
-  WHOLE,
+  WHOLE_SHARE,
 } from '@windrose/steering'
 import { type Clock, realClock } from '@windrose/system'
 import { MemoryStore, type SharedMemory } from '../../../store/src/testing/memory-store.ts'
@@ -104,7 +104,7 @@ export function configurationFor({
   const endpoints = pools.map(({ site, endpoints: [endpoint] }) => {
     const { id } = targets[site]!
     const leaf = { kind: 'check', check: check.name, target: id, critical: false, observe: true } as const
-    const rule = observe ? leaf : allOf([leaf])
+    const rule = observe ? leaf : allChecksRule([leaf])
     return {
       endpoint: endpoint!,
       service: 0,
@@ -241,7 +241,7 @@ export class TestServer {
   async answer(perSecond: number, seconds: number): Promise<void> {
     for (let i = 0; i < seconds; i += 2) {
       const { keeps, takes } = this.fleet.endpointIndex.table.shares
-      const away = ((1 - keeps[0]! / WHOLE) * takes[1]!) / WHOLE
+      const away = ((1 - keeps[0]! / WHOLE_SHARE) * takes[1]!) / WHOLE_SHARE
       this.#answers[0]! += perSecond * 2 * (1 - away)
       this.#answers[1]! += perSecond * 2 * away
       await this.pass(2)
@@ -250,7 +250,7 @@ export class TestServer {
 
   /** The share of clients that the first site keeps. */
   get kept(): number {
-    return this.fleet.endpointIndex.table.shares.keeps[0]! / WHOLE
+    return this.fleet.endpointIndex.table.shares.keeps[0]! / WHOLE_SHARE
   }
 
   get #counted(): CountedAnswers {
@@ -331,7 +331,8 @@ export class TestServer {
     let known: { readonly targets: readonly ProbeTarget[]; readonly positions: ReadonlyMap<string, number> } | undefined
     const positionOf = (id: string): number => {
       const targets = this.#configuration.probeTargets
-      if (known?.targets !== targets) known = { targets, positions: new Map(targets.map((one, i) => [one.id, i])) }
+      if (known?.targets !== targets)
+        known = { targets, positions: new Map(targets.map((target, i) => [target.id, i])) }
       return known.positions.get(id)!
     }
     const stateOf = (id: string): TargetState | undefined =>

@@ -1,4 +1,12 @@
-import { decide, type HealthTable, plainHealth, type Service, setHealth, Verdict, WHOLE } from '@windrose/steering'
+import {
+  decide,
+  type HealthTable,
+  plainHealth,
+  type Service,
+  setHealth,
+  Verdict,
+  WHOLE_SHARE,
+} from '@windrose/steering'
 import type { SiteFlow } from '../replication/entries/server-body.ts'
 import type { CapacityState } from '../verdicts/capacity/step-capacity.ts'
 
@@ -57,11 +65,11 @@ export class PlayedWorld {
   answer(state: CapacityState, demand: Float64Array): SiteFlow[] {
     const flows = Array.from({ length: this.siteCount }, () => ({ fixed: 0, own: 0, taken: 0, gone: 0 }))
     const users = this.#cohorts[this.#asked++ % this.#cohorts.length]!.fill(0)
-    this.clients.forEach((one, i) => {
-      for (const { site, from, share } of this.#splitOf(one, state)) {
+    this.clients.forEach((client, i) => {
+      for (const { site, from, share } of this.#splitOf(client, state)) {
         users[i * this.siteCount + site]! += share
         const answers = demand[i]! * share
-        if (this.#services[one.service]!.capacity !== true) flows[site]!.fixed += answers
+        if (this.#services[client.service]!.capacity !== true) flows[site]!.fixed += answers
         else if (from === undefined) flows[site]!.own += answers
         else {
           flows[site]!.taken += answers
@@ -100,7 +108,10 @@ export class PlayedWorld {
     const known = this.#splits.get(key)
     if (known !== undefined) return known
     const part = (share: 'keeps' | 'takes') =>
-      Uint16Array.from({ length: this.siteCount }, (_, site) => (state.sites[siteName(site)]?.[share] ?? 1) * WHOLE)
+      Uint16Array.from(
+        { length: this.siteCount },
+        (_, site) => (state.sites[siteName(site)]?.[share] ?? 1) * WHOLE_SHARE,
+      )
     const shares = { keeps: part('keeps'), takes: part('takes') }
     const client = { rule: -1, view: 0, sites: order, areas: [] }
     const { variants } = decide(this.#services[service]!, 'ipv4', client, this.#health, shares)

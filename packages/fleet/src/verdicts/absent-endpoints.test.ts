@@ -5,7 +5,7 @@ import { indexEndpoints } from '../table/endpoint-index.ts'
 import { createTable } from '../table/table.ts'
 import { configurationFor, TCP } from '../testing/fleet.ts'
 import { AbsentEndpoints } from './absent-endpoints.ts'
-import { Records } from './records/records.ts'
+import { HealthRecords } from './records/records.ts'
 
 const SILENT = { isUp: false, reason: 'no connection within 500 ms', isSilent: true }
 const REFUSED = { isUp: false, reason: 'connection refused' }
@@ -16,7 +16,7 @@ function isAbsentAfter(steps, check = TCP) {
   const configuration = configurationFor({ check })
   const index = indexEndpoints(configuration, createTable(configuration))
   const absent = new AbsentEndpoints()
-  const { rows } = new Records(configuration)
+  const { rows } = new HealthRecords(configuration)
   const [fra, iad] = index.endpoints
   const rowOf = (state) => new Uint8Array(2).fill(TargetState[state])
   for (const [
@@ -27,7 +27,7 @@ function isAbsentAfter(steps, check = TCP) {
     const endpoints = [isUnready ? { ...fra, rule: markUnready(fra.rule, 'not ready') } : fra, iad]
     rows[0].memory = { verdict: TargetState[verdict] }
     absent.note(fra, rows[0], now)
-    absent.look({ ...index, endpoints }, rows, {
+    absent.update({ ...index, endpoints }, rows, {
       now,
       contact: { phase },
       states: [rowOf(vote)],

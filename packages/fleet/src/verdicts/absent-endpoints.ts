@@ -12,10 +12,10 @@ import {
 import { type Endpoint, type Family, healthOf, isCandidate, presentResult, Verdict } from '@windrose/steering'
 import { BEAT_MS, elapsedMs, type LivedTime, LONG_AGO, maxOf } from '@windrose/system'
 import type { EndpointIndex, IndexedEndpoint } from '../table/endpoint-index.ts'
-import { familyOf } from '../table/endpoint-index.ts'
+import { endpointFamily } from '../table/endpoint-index.ts'
 import { lacksContact } from '../votes/contact.ts'
 import type { EndpointRecord } from './records/endpoint-record.ts'
-import type { Situation } from './write-table.ts'
+import type { VerdictInputs } from './write-table.ts'
 
 interface Watched {
   row: number
@@ -61,10 +61,10 @@ export class AbsentEndpoints {
   }
 
   /** Reads the reasons of failures. Returns the endpoints that have become absent or outranked, or no longer are. */
-  look(
+  update(
     endpointIndex: EndpointIndex,
     rows: readonly EndpointRecord[],
-    situation: Situation,
+    situation: VerdictInputs,
   ): readonly IndexedEndpoint[] {
     const { size } = this.#watched
     if (size > FEW && elapsedMs(this.#lookedAt, situation.now) < size * REST_MS) return []
@@ -78,13 +78,13 @@ export class AbsentEndpoints {
     const isHeard = (row: number): boolean => !this.#watched.get(rows[row]!)?.failsSilently && !rows[row]!.absence
     const responderFor = findResponders(endpointIndex, responds)
     const refugeFor = findResponders(endpointIndex, isHeard)
-    const look = { endpointIndex, situation, responderFor, refugeFor }
+    const context = { endpointIndex, situation, responderFor, refugeFor }
     const isOutranked = findOutranked(endpointIndex, (row) => this.#watched.get(rows[row]!)?.isSilent === false)
     // All are judged by what the others were before this look.
     const found = [...this.#watched].map(([record, watched]) => ({
       record,
       row: watched.row,
-      absence: findAbsence(record, watched, look),
+      absence: findAbsence(record, watched, context),
       response: findResponse(endpoints[watched.row]!, record, situation),
       isOutranked: isOutranked(watched.row),
     }))
@@ -97,21 +97,26 @@ export class AbsentEndpoints {
   }
 }
 
-function findAbsence({ memory, absence }: EndpointRecord, watched: Watched, look: Look): EndpointRecord['absence'] {
-  const { contact, now } = look.situation
-  const endpoint = look.endpointIndex.endpoints[watched.row]!
+function findAbsence(
+  { memory, absence }: EndpointRecord,
+  watched: Watched,
+  context: AbsenceContext,
+): EndpointRecord['absence'] {
+  const { contact, now } = context.situation
+  const endpoint = context.endpointIndex.endpoints[watched.row]!
   if (memory.verdict === TargetState.none) {
-    if (failsUnvoted(endpoint, watched, look)) return absence ?? 'sure'
-    return endpoint.counting.some((position) => isLimit(look.situation.failureOf(position))) ? undefined : absence
+    if (failsUnvoted(endpoint, watched, context)) return absence ?? 'sure'
+    return endpoint.counting.some((position) => isLimit(context.situation.failureOf(position))) ? undefined : absence
   }
   // The report of a source makes an endpoint down that has never been up, and without votes it stays so.
-  if ((absence || isUnready(endpoint.rule)) && failsUnvoted(endpoint, watched, look)) return absence ?? 'sure'
+  if ((absence || isUnready(endpoint.rule)) && failsUnvoted(endpoint, watched, context)) return absence ?? 'sure'
   if (watched.isSilent === undefined) return absence
-  const refuge = watched.failsSilently && !lacksContact(contact) ? look.refugeFor(endpoint) : undefined
+  const refuge = watched.failsSilently && !lacksContact(contact) ? context.refugeFor(endpoint) : undefined
   if (refuge?.isUp) watched.leftAt = now
-  else if (refuge === undefined || isSeenUpAfter(watched.leftAt, endpoint, look.situation)) watched.leftAt = undefined
+  else if (refuge === undefined || isSeenUpAfter(watched.leftAt, endpoint, context.situation))
+    watched.leftAt = undefined
   else if (!watched.isSilent && watched.leftAt !== undefined) return 'provisional'
-  const responder = watched.isSilent && !lacksContact(contact) ? look.responderFor(endpoint) : undefined
+  const responder = watched.isSilent && !lacksContact(contact) ? context.responderFor(endpoint) : undefined
   watched.aloneSince = responder && (watched.aloneSince ?? now)
   if (watched.isSilent && absence === 'sure') return absence
   // If all fall silent together, the probes are probably blocked, and clients should keep their usual sites.
@@ -128,12 +133,12 @@ const SILENT_MS = 30_000
 const FEW = 200
 const REST_MS = 0.2
 
-interface Look {
+interface AbsenceContext {
   readonly endpointIndex: EndpointIndex
-  readonly situation: Situation
+  readonly situation: VerdictInputs
   readonly responderFor: (endpoint: IndexedEndpoint) => Responder | undefined
   /** The same without the endpoints that respond only by an outvoted "up". */
-  readonly refugeFor: Look['responderFor']
+  readonly refugeFor: AbsenceContext['responderFor']
 }
 
 interface Responder {
@@ -142,14 +147,14 @@ interface Responder {
   readonly lagMs: number
 }
 
-function readFailures(watched: Watched, { counting }: IndexedEndpoint, { seenUp, failureOf }: Situation): void {
+function readFailures(watched: Watched, { counting }: IndexedEndpoint, { seenUp, failureOf }: VerdictInputs): void {
   const failures = counting.flatMap((position) => failureOf(position) ?? [])
   const failsSilently = failures.length === 0 ? undefined : failures.every((failure) => failure.isSilent)
   watched.isSilent = counting.some((position) => isUpState(seenUp[position]!)) ? false : failsSilently
   watched.failsSilently = failsSilently ?? watched.failsSilently
 }
 
-function isSeenUpAfter(time: LivedTime | undefined, { counting }: IndexedEndpoint, situation: Situation): boolean {
+function isSeenUpAfter(time: LivedTime | undefined, { counting }: IndexedEndpoint, situation: VerdictInputs): boolean {
   const { seenUp, seenUpAt } = situation
   return time !== undefined && counting.some((position) => isUpState(seenUp[position]!) && seenUpAt(position) > time)
 }
@@ -161,7 +166,7 @@ function isSeenUpAfter(time: LivedTime | undefined, { counting }: IndexedEndpoin
 function findResponse(
   { counting }: IndexedEndpoint,
   { memory, response }: EndpointRecord,
-  { failureOf }: Situation,
+  { failureOf }: VerdictInputs,
 ): EndpointRecord['response'] {
   if (memory.verdict !== TargetState.none) return undefined
   const failures = counting.flatMap((position) => failureOf(position) ?? [])
@@ -176,11 +181,11 @@ function isLimit(detail: TargetDetail | undefined): boolean {
 }
 
 /** Whether an endpoint fails by the checks on which nobody votes. A push fails if none has come for its whole ttl. */
-function failsUnvoted({ rule, positions }: IndexedEndpoint, { since }: Watched, look: Look): boolean {
-  const { states, failureOf, now } = look.situation
+function failsUnvoted({ rule, positions }: IndexedEndpoint, { since }: Watched, context: AbsenceContext): boolean {
+  const { states, failureOf, now } = context.situation
   const state = evaluateRule(unmarked(rule), ({ target }) => {
     const position = positions.get(target)!
-    const { check } = look.endpointIndex.targets[position]!
+    const { check } = context.endpointIndex.targets[position]!
     if (states[0]![position] !== TargetState.none) return TargetState.none
     if (check.type === 'push') return elapsedMs(since, now) >= check.ttlMs ? TargetState.down : TargetState.none
     const failure = failureOf(position)
@@ -193,22 +198,22 @@ function failsUnvoted({ rule, positions }: IndexedEndpoint, { since }: Watched, 
 function findResponders(
   { configuration, endpoints, targets, table }: EndpointIndex,
   responds: (row: number) => boolean,
-): Look['responderFor'] {
+): AbsenceContext['responderFor'] {
   const known = { ipv4: new Map<number, Responder[]>(), ipv6: new Map<number, Responder[]>() }
   const resultOf = ({ index }: Endpoint): Verdict => presentResult(healthOf(table.health, index))
   const find = (service: number, family: Family): Responder[] => {
     const all = leafPools(configuration.services[service]!).flatMap((pool) =>
-      pool.endpoints.filter((one) => isCandidate(one, family)),
+      pool.endpoints.filter((endpoint) => isCandidate(endpoint, family)),
     )
-    const up = all.find((one) => resultOf(one) === Verdict.up)
-    const found = up ?? all.find((one) => resultOf(one) === Verdict.down && responds(one.index))
+    const up = all.find((endpoint) => resultOf(endpoint) === Verdict.up)
+    const found = up ?? all.find((endpoint) => resultOf(endpoint) === Verdict.down && responds(endpoint.index))
     if (found === undefined) return []
     const times = endpoints[found.index]!.counting.map((i) => detectionMs(targets[i]!.check))
     return [{ isUp: up !== undefined, lagMs: BEAT_MS + maxOf([0, ...times]) }]
   }
   return ({ index }) => {
     const { endpoint, servedBy } = configuration.endpoints[index]!
-    const family = familyOf(endpoint)
+    const family = endpointFamily(endpoint)
     const found = servedBy.flatMap((service) => {
       return known[family].getOrInsertComputed(service, () => find(service, family))
     })
@@ -225,13 +230,16 @@ function findOutranked(
   const find = (service: number, family: Family): boolean =>
     leafPools(configuration.services[service]!).some((pool) =>
       pool.endpoints.some(
-        (one) => isCandidate(one, family) && failsButResponds(one.index) && !isUnready(endpoints[one.index]!.rule),
+        (endpoint) =>
+          isCandidate(endpoint, family) &&
+          failsButResponds(endpoint.index) &&
+          !isUnready(endpoints[endpoint.index]!.rule),
       ),
     )
   return (row) => {
     if (!isUnready(endpoints[row]!.rule)) return false
     const { endpoint, servedBy } = configuration.endpoints[row]!
-    const family = familyOf(endpoint)
+    const family = endpointFamily(endpoint)
     return servedBy.some((service) => {
       return known[family].getOrInsertComputed(service, () => find(service, family))
     })

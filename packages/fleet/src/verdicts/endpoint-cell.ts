@@ -1,5 +1,5 @@
 import { type EndpointMemory, isUpState, returnedAt, TargetState } from '@windrose/health'
-import { type Override, ownerOf } from '@windrose/overrides'
+import { type Override, overrideOwner } from '@windrose/overrides'
 import type { Down, EndpointHealth, Limit, Unknown, Up } from '@windrose/steering'
 import { DOWN, FORCED_DOWN, FORCED_UP, PASSIVE, RAMP_PERCENTS, UNKNOWN, UP, Verdict } from '@windrose/steering'
 import { addMs, earlierOf, elapsedMs, type LivedTime, LONG_AGO, laterOf, NO_END } from '@windrose/system'
@@ -191,7 +191,7 @@ export function underOverride(cell: EndpointHealth, override: Override | undefin
   if (override === undefined) return cell
   const { action, percent = 100 } = override
   if (action !== 'drain') return action === 'up' ? FORCED_UP : FORCED_DOWN
-  return { ...cell, drain: { owner: ownerOf(override), percent } }
+  return { ...cell, drain: { owner: overrideOwner(override), percent } }
 }
 
 /** The time until a ramp has all clients, which is when its last step begins. */

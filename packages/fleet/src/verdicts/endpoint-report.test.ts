@@ -1,4 +1,4 @@
-import { allOf } from '@windrose/health'
+import { allChecksRule } from '@windrose/health'
 import { Verdict } from '@windrose/steering'
 import { SharedMemory } from '../../../store/src/testing/memory-store.ts'
 import { indexEndpoints } from '../table/endpoint-index.ts'
@@ -44,7 +44,7 @@ function withChecks(...checks) {
     ...rest
   } = configurationFor()
   const targets = [...fra.targets, ...iad.targets].slice(0, checks.length)
-  const rule = allOf(checks.map((check, i) => ({ kind: 'check', check, target: targets[i] })))
+  const rule = allChecksRule(checks.map((check, i) => ({ kind: 'check', check, target: targets[i] })))
   const configuration = { ...rest, endpoints: [{ ...fra, targets, rule }, iad] }
   server.fleet.adopt(indexEndpoints(configuration, createTable(configuration)))
   return server
@@ -101,7 +101,7 @@ test('a report has what each server sees, and those that disagree, but not those
   const { disagreeing, seen, reason } = reportOf(servers[0])
   expect(reason).toBe('connected')
   expect(disagreeing).toEqual([{ vantage: 'ns3', name: 'ns3', verdict: Verdict.down, reason: 'connection refused' }])
-  expect(seen().map((one) => `${one.name} ${one.reason}`)).toEqual([
+  expect(seen().map((vantage) => `${vantage.name} ${vantage.reason}`)).toEqual([
     'ns1 connected',
     'ns2 connected',
     'ns3 connection refused',

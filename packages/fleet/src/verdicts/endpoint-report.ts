@@ -19,7 +19,7 @@ import { isPassiveOn } from '../votes/passive-votes.ts'
 import { verdictOfState } from './endpoint-cell.ts'
 import type { FleetView } from './fleet-view.ts'
 import { avoidedUntil } from './records/endpoint-record.ts'
-import { isShedding } from './records/move.ts'
+import { isPartialMove } from './records/move.ts'
 
 /** The state of an endpoint, for people. */
 export interface EndpointReport {
@@ -227,7 +227,7 @@ function explainUnreliable(
   const record = verdicts.records.find(id)
   if (record === undefined) return undefined
   const { move } = record.pool[record.family]
-  if (isShedding(move)) return `its pool was unreliable, and sheds ${100 * move.to} % of its clients`
+  if (isPartialMove(move)) return `its pool was unreliable, and sheds ${100 * move.to} % of its clients`
   return avoidedUntil(record) === NO_END ? 'it was unreliable, and waits for its clients to return' : undefined
 }
 

@@ -1,4 +1,4 @@
-import { FAMILIES, kindsAt, leafPools } from '@windrose/guarantees'
+import { FAMILIES, leafPools, representativesAt } from '@windrose/guarantees'
 import {
   decide,
   type Endpoint,
@@ -13,8 +13,8 @@ import {
 } from '@windrose/steering'
 import type { PoolId } from '@windrose/text'
 import type { EndpointIndex } from '../table/endpoint-index.ts'
-import { avoidedFor, type FamilyRecord, failureOf, isExcused, type PoolRecord } from './records/pool-record.ts'
-import type { Records } from './records/records.ts'
+import { avoidedFor, type FamilyRecord, familyFailure, isPoolExcused, type PoolRecord } from './records/pool-record.ts'
+import type { HealthRecords } from './records/records.ts'
 
 /** A pool with manual failback that has failed. */
 export interface FailedPool extends PoolId {
@@ -23,12 +23,12 @@ export interface FailedPool extends PoolId {
 }
 
 /** The pools with `failback: manual` that have failed, and whose clients a later tier serves. By `service/site`. */
-export function findFailedPools(endpointIndex: EndpointIndex, records: Records): ReadonlyMap<string, FailedPool> {
+export function findFailedPools(endpointIndex: EndpointIndex, records: HealthRecords): ReadonlyMap<string, FailedPool> {
   const failed = new Map<string, FailedPool>()
   for (const service of servicesOf(endpointIndex)) {
     for (const [position, pool] of service.pools.entries()) {
       const record = pool.nested === undefined ? records.poolAt(service, pool.siteName) : undefined
-      if (record === undefined || record.failure === 'undersized' || isExcused(record)) continue
+      if (record === undefined || record.failure === 'undersized' || isPoolExcused(record)) continue
       const lost = FAMILIES.filter(
         (family) => hasFailed(record, pool, family) || hasBecomeUnreached(record[family], pool, endpointIndex, records),
       )
@@ -50,7 +50,7 @@ export function findFailedPools(endpointIndex: EndpointIndex, records: Records):
 function hasFailed(record: PoolRecord, { endpoints }: Pool, family: Family): boolean {
   const { failure, [family]: own } = record
   if (own.state === 'empty') return endpoints.length === 0 && failure !== undefined
-  return (failureOf(own) ?? avoidedFor(own.episode)) !== undefined
+  return (familyFailure(own) ?? avoidedFor(own.episode)) !== undefined
 }
 
 /**
@@ -61,12 +61,12 @@ function hasBecomeUnreached(
   own: FamilyRecord,
   { endpoints }: Pool,
   { table }: EndpointIndex,
-  records: Records,
+  records: HealthRecords,
 ): boolean {
   const hasServed = ({ id }: Endpoint): boolean => own.okUntil - records.memoryOf(id).turnedAt > FIRST_RESULTS_MS
   return (
     own.state === 'open' &&
-    endpoints.some((one) => isUnreachedEndpoint(healthOf(table.health, one.index)) && hasServed(one))
+    endpoints.some((endpoint) => isUnreachedEndpoint(healthOf(table.health, endpoint.index)) && hasServed(endpoint))
   )
 }
 
@@ -76,14 +76,14 @@ const FIRST_RESULTS_MS = 30_000
 function servicesOf({ configuration }: EndpointIndex): readonly Service[] {
   // A service may have lost all its endpoints.
   const rules = configuration.joinRules ?? configuration.endpoints
-  const indexes = new Set(rules.filter((one) => one.manualFailback).map(({ service }) => service))
+  const indexes = new Set(rules.filter((rule) => rule.manualFailback).map(({ service }) => service))
   return [...indexes].map((index) => configuration.services[index]!)
 }
 
 /** Whether some clients that prefer the pool at `position` get endpoints of a later tier that are up. */
 function isPassedOver(service: Service, position: number, family: Family, endpointIndex: EndpointIndex): boolean {
   const { health } = endpointIndex.table
-  return answersFor(service, position, family, endpointIndex).some(
+  return answersByTier(service, position, family, endpointIndex).some(
     ({ answered, later }) =>
       later.length === answered.length && later.some(({ index }) => healthOf(health, index).state === 'up'),
   )
@@ -94,7 +94,7 @@ function isPassedOver(service: Service, position: number, family: Family, endpoi
  * left out, because a last resort is no tier. So are the clients for which the pool is in the last tier, and those that a
  * partial drain moves anyway.
  */
-export function answersFor(
+export function answersByTier(
   service: Service,
   position: number,
   family: Family,
@@ -103,9 +103,9 @@ export function answersFor(
   const tiered: Service = {
     ...service,
     onAllDown: 'serve_all',
-    pools: service.pools.filter((one) => !one.isLastResort),
+    pools: service.pools.filter((pool) => !pool.isLastResort),
   }
-  return kindsAt(service, maps, service.pools[position]!.site).flatMap((kind) => {
+  return representativesAt(service, maps, service.pools[position]!.site).flatMap((kind) => {
     const client = { ...kind, view: 0 }
     const pools = leafPools({ ...service, pools: poolsAfter(tiered, client, position) })
     if (pools.length === 0) return []

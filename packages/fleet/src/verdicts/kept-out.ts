@@ -2,14 +2,14 @@ import { isUpState, riseTimeMs } from '@windrose/health'
 import { isDrainAfterFall, type Override, rankOverrides, type TeamOf } from '@windrose/overrides'
 import { BEAT_MS, maxOf } from '@windrose/system'
 import type { EndpointIndex, IndexedEndpoint } from '../table/endpoint-index.ts'
-import type { Situation } from './write-table.ts'
+import type { VerdictInputs } from './write-table.ts'
 
 /** Tells whether an operator keeps all clients off an endpoint. Its cell does not show a drain beside a hold of manual failback. */
 export function findKeptOut(overrides: readonly Override[], timeMs: number, teamOf: TeamOf): (id: string) => boolean {
   let overrideOf: ReturnType<typeof rankOverrides> | undefined
   return (id) => {
     overrideOf ??= rankOverrides(
-      overrides.filter((one) => !isDrainAfterFall(one) && one.percent === undefined),
+      overrides.filter((override) => !isDrainAfterFall(override) && override.percent === undefined),
       timeMs,
       teamOf,
     )
@@ -18,7 +18,7 @@ export function findKeptOut(overrides: readonly Override[], timeMs: number, team
 }
 
 /** The time that the checks of an endpoint need to see its repair. */
-export function repairMs({ counting }: IndexedEndpoint, { targets }: EndpointIndex, { states }: Situation): number {
+export function repairMs({ counting }: IndexedEndpoint, { targets }: EndpointIndex, { states }: VerdictInputs): number {
   const risesMs = counting.map((i) => (isUpState(states[0]![i]!) ? 0 : riseTimeMs(targets[i]!.check)))
   return BEAT_MS + Math.min(maxOf([0, ...risesMs]), RISE_MAX_MS)
 }

@@ -5,7 +5,7 @@ import { contactWith } from '../testing/contact.ts'
 import { configurationFor, EPOCH } from '../testing/fleet.ts'
 import { ManualFailback } from './manual-failback.ts'
 import { ChangedPools } from './records/changed-pools.ts'
-import { Records } from './records/records.ts'
+import { HealthRecords } from './records/records.ts'
 
 const peer = (key, more = {}) => ({
   key,
@@ -28,7 +28,7 @@ function open(...peers) {
   const endpointIndex = indexEndpoints(configuration, createTable(configuration))
   const world = { peers, tentative: [], events: [] }
   const set = { made: new Map(), cleared: new Map() }
-  const peerOf = (key) => world.peers.find((one) => one.key === key)
+  const peerOf = (key) => world.peers.find((peer) => peer.key === key)
   const overrides = {
     set,
     inForce: [],
@@ -39,7 +39,7 @@ function open(...peers) {
     merge: ({ made }) => made.every((drain) => set.made.set(drain.id, drain)),
   }
   const write = ({ event }) => world.events.push(event)
-  const records = new Records(endpointIndex.configuration)
+  const records = new HealthRecords(endpointIndex.configuration)
   const pools = new ChangedPools(records)
   const failback = new ManualFailback(overrides, { info: write, warn: write }, records)
   /** Gives fra this cell, and returns what has become of its drain. */

@@ -12,12 +12,12 @@ import {
 } from '@windrose/system'
 import { formatOverrideTarget } from '@windrose/text'
 import type { FleetSet } from '../replication/instructions/fleet-set.ts'
-import { EQUAL_MS } from '../replication/instructions/peer-uptimes.ts'
+import { EQUAL_CLOCKS_MS } from '../replication/instructions/peer-uptimes.ts'
 import type { Peer } from '../replication/peers.ts'
 import type { EndpointIndex } from '../table/endpoint-index.ts'
 import { type Contact, hearsMost, lacksContact, steadyMs, votingMs } from '../votes/contact.ts'
 import { type FailedPool, findFailedPools } from './failback-pools.ts'
-import type { Records } from './records/records.ts'
+import type { HealthRecords } from './records/records.ts'
 
 /** What this server knows of the others at one step. */
 export interface FailbackSituation extends Moment {
@@ -43,12 +43,12 @@ export class ManualFailback {
   readonly #overrides: FleetSet<Override>
   /** When the drains of servers that are not heard were first seen. */
   readonly #seenAt = new WeakMap<Override, LivedTime>()
-  readonly #records: Records
+  readonly #records: HealthRecords
   #failed: ReadonlyMap<string, FailedPool> | undefined
   /** Whether verdicts have changed since `#failed` was found. */
   #hasChanged = false
 
-  constructor(overrides: FleetSet<Override>, log: Log, records: Records) {
+  constructor(overrides: FleetSet<Override>, log: Log, records: HealthRecords) {
     this.#records = records
     this.#overrides = overrides
     this.#log = log
@@ -73,7 +73,7 @@ export class ManualFailback {
     const candidates = [...this.#adopted(situation), ...doubtful, ...before.values()]
     const hearsAll = situation.peers.every(({ key }) => votingMs(contact, key) >= SILENCE_MS)
     const tentative: Override[] = []
-    for (const drain of new Map(candidates.map((one) => [one.id, one])).values()) {
+    for (const drain of new Map(candidates.map((override) => [override.id, override])).values()) {
       if (overrides.set.made.has(drain.id) || overrides.set.cleared.has(drain.id)) continue
       const pool = this.#poolsOf(drain)[0]!
       const objector = this.#findObjector(drain, situation)
@@ -105,8 +105,13 @@ export class ManualFailback {
     if (lacksContact(contact)) return []
     return fallen.flatMap(([name, pool]) => {
       // A drain that has followed a rename has the id of the former name.
-      if (this.#overrides.inForce.some((one) => one.made && isHoldOf(name, one))) return []
-      const drain = drainAfterFall(pool, this.#overrides.set, timeMs, (one) => !this.#poolsOf(one).includes(name))
+      if (this.#overrides.inForce.some((override) => override.made && isHoldOf(name, override))) return []
+      const drain = drainAfterFall(
+        pool,
+        this.#overrides.set,
+        timeMs,
+        (override) => !this.#poolsOf(override).includes(name),
+      )
       if (drain === undefined) return []
       this.#log.warn({ event: 'failback_waits', pool: name }, `pool ${name} drained: ${drain.reason}`)
       return [{ drain, isDisputed: pool.isDisputed }]
@@ -134,7 +139,7 @@ export class ManualFailback {
   #tentativeOf({ key, isAlive, ageMs, body }: Peer, { now, timeMs, contact }: FailbackSituation): readonly Override[] {
     const drains = [...this.#overrides.tentative(key).values()]
     const aheadMs = Math.round((body.time ?? timeMs) + (isAlive ? ageMs : 0) - timeMs)
-    if (Math.abs(aheadMs) < EQUAL_MS) return drains
+    if (Math.abs(aheadMs) < EQUAL_CLOCKS_MS) return drains
     if (isAlive) return drains.map((drain) => ({ ...drain, createdAt: drain.createdAt - aheadMs }))
     // Its entry is old, or its clock is wrong: then it soon writes again. The first answers of a server cannot wait for that.
     return drains.filter((drain) => {

@@ -13,7 +13,7 @@ import type { EndpointRecord } from './records/endpoint-record.ts'
  */
 
 /** An endpoint in a row that has changed. */
-export interface Placed {
+export interface PlacedEndpoint {
   readonly configured: EndpointIndex['configuration']['endpoints'][number]
   readonly record: EndpointRecord
 }
@@ -32,7 +32,7 @@ export function endWarmUp(record: EndpointRecord, rampMs: number, now: LivedTime
 export function followNewcomers(
   { services, health: { rampMs } }: EndpointIndex['configuration'],
   rows: readonly EndpointRecord[],
-  { were, are }: Readonly<Record<'were' | 'are', readonly Placed[]>>,
+  { were, are }: Readonly<Record<'were' | 'are', readonly PlacedEndpoint[]>>,
   now: LivedTime,
 ): readonly number[] {
   if (rampMs === 0) return []

@@ -9,7 +9,7 @@ import type { LoadPeers, LoadSharing } from './capacity/load-sharing.ts'
 import { ManualFailback } from './manual-failback.ts'
 import type { VerdictChange } from './verdict-change.ts'
 import type { Verdicts } from './verdicts.ts'
-import type { Situation } from './write-table.ts'
+import type { VerdictInputs } from './write-table.ts'
 
 interface Sources {
   readonly self: ReplicationOptions['self']
@@ -56,7 +56,7 @@ export class TableUpdater {
   }
 
   /** `situation` has the votes that the ballot has just counted. */
-  update(fleet: LoadPeers, situation: Omit<Situation, 'overrides' | 'planned'>): TableUpdate {
+  update(fleet: LoadPeers, situation: Omit<VerdictInputs, 'overrides' | 'planned'>): TableUpdate {
     const { self, voteCounter, verdicts, overrides, capacity } = this.#sources
     const { endpointIndex } = fleet
     const { peers } = voteCounter

@@ -2,7 +2,7 @@ import { detectionMs, isStale, TargetState } from '@windrose/health'
 import { addMs, type LivedTime, LONG_AGO, maxOf, minOf, NO_END, SILENCE_MS } from '@windrose/system'
 import { type EndpointIndex, type IndexedEndpoint, stateOn } from '../table/endpoint-index.ts'
 import type { EndpointRecord } from './records/endpoint-record.ts'
-import type { Situation } from './write-table.ts'
+import type { VerdictInputs } from './write-table.ts'
 
 /** The endpoints on which nobody votes, and when their verdicts become stale. */
 export class UnvotedEndpoints {
@@ -11,7 +11,7 @@ export class UnvotedEndpoints {
   /** When the endpoints that have lost their votes lately become stale. */
   #nextStaleAt = LONG_AGO
 
-  note(endpoint: IndexedEndpoint, record: EndpointRecord, { states, now }: Situation): void {
+  note(endpoint: IndexedEndpoint, record: EndpointRecord, { states, now }: VerdictInputs): void {
     const { index, id } = endpoint
     const { memory } = record
     const hasVote = stateOn(endpoint, states[0]!) !== TargetState.none
@@ -28,7 +28,7 @@ export class UnvotedEndpoints {
   staleAt(
     endpoint: IndexedEndpoint,
     { targets }: EndpointIndex,
-    before: Situation | undefined,
+    before: VerdictInputs | undefined,
     now: LivedTime,
   ): LivedTime {
     const checks = endpoint.counting.map((i) => targets[i]!.check)

@@ -5,16 +5,16 @@ import {
   isAlive,
   isUnready,
   isUpState,
-  remember,
   type TargetIds,
   TargetState,
-  withoutDoubts,
+  updateMemory,
   withoutFall,
+  withoutOwnDoubts,
 } from '@windrose/health'
 import { matchOverrides, type Override, rankOverrides } from '@windrose/overrides'
 import { type Endpoint, type HealthTable, healthOf, isSameState } from '@windrose/steering'
 import { earlierOf, type LivedTime, LONG_AGO, NO_END, trueUntil } from '@windrose/system'
-import type { Requests } from '../replication/doubt-exchange.ts'
+import type { ProbeRequests } from '../replication/doubt-exchange.ts'
 import { type EndpointIndex, type IndexedEndpoint, stateOn } from '../table/endpoint-index.ts'
 import type { KnownVerdicts } from '../table/known-verdicts.ts'
 import { findRemarked, isPassiveOn, settledStateOn } from '../votes/passive-votes.ts'
@@ -22,7 +22,7 @@ import { AbsentEndpoints } from './absent-endpoints.ts'
 import { FirstFailures } from './first-failures.ts'
 import { findHeld, putOnTrial } from './held-verdicts.ts'
 import { findKeptOut, repairMs } from './kept-out.ts'
-import { endWarmUp, followNewcomers, type Placed } from './newcomers.ts'
+import { endWarmUp, followNewcomers, type PlacedEndpoint } from './newcomers.ts'
 import { PendingFailovers } from './pending-failovers.ts'
 import { ChangedPools } from './records/changed-pools.ts'
 import {
@@ -34,13 +34,13 @@ import {
   setMemory,
 } from './records/endpoint-record.ts'
 import { GLOBAL } from './records/pool-record.ts'
-import type { Records } from './records/records.ts'
+import type { HealthRecords } from './records/records.ts'
 import { loadRecords, type RestoredRecords } from './records/saved-records.ts'
 import type { SavedOverloads } from './unreliable/overloads.ts'
 import { UnreliablePools } from './unreliable/unreliable-pools.ts'
 import { UnvotedEndpoints } from './unvoted-endpoints.ts'
 import { findChange, type VerdictChange } from './verdict-change.ts'
-import { type EndpointFacts, type Situation, watchPlannedChanges, writeEndpoint } from './write-table.ts'
+import { type EndpointFacts, type VerdictInputs, watchPlannedChanges, writeEndpoint } from './write-table.ts'
 
 /** The records and the overloads from the state file. Overloads are about several pools, so no record has them. */
 export type RestoredVerdicts = RestoredRecords & {
@@ -49,7 +49,7 @@ export type RestoredVerdicts = RestoredRecords & {
 
 /** Turns check results into verdicts. It keeps the records of endpoints and pools up to date, and writes the table from them. */
 export class Verdicts implements KnownVerdicts {
-  readonly records: Records
+  readonly records: HealthRecords
   readonly failures: FirstFailures = new FirstFailures()
   readonly unreliable: UnreliablePools
   readonly #pools: ChangedPools
@@ -58,7 +58,7 @@ export class Verdicts implements KnownVerdicts {
   readonly #unvoted = new UnvotedEndpoints()
   /** By row: when to write an endpoint again although its results are the same. */
   readonly #dueAt: LivedTime[] = []
-  #before: Situation | undefined
+  #before: VerdictInputs | undefined
   #hasTrial = false
 
   constructor({ configuration }: EndpointIndex, saved: RestoredVerdicts, now: LivedTime) {
@@ -72,7 +72,7 @@ export class Verdicts implements KnownVerdicts {
    * Updates the endpoints that may have changed since the last step. After `reset` it fills the whole table and returns no changes.
    * Adds the services whose answers may have changed to `moved`.
    */
-  step(endpointIndex: EndpointIndex, situation: Situation, moved: Set<number>): readonly VerdictChange[] {
+  step(endpointIndex: EndpointIndex, situation: VerdictInputs, moved: Set<number>): readonly VerdictChange[] {
     this.failures.see(endpointIndex.list, situation.states[0]!, situation)
     const { health } = endpointIndex.table
     const isFirst = this.#before === undefined
@@ -111,11 +111,11 @@ export class Verdicts implements KnownVerdicts {
     }
     for (const endpoint of this.#due(endpointIndex, situation)) write(endpoint)
     // These four depend on the new results of other endpoints.
-    for (const endpoint of this.#absent.look(endpointIndex, this.records.rows, situation)) write(endpoint)
+    for (const endpoint of this.#absent.update(endpointIndex, this.records.rows, situation)) write(endpoint)
     for (const endpoint of this.#pools.step(endpointIndex, situation))
       if (this.#dueAt[endpoint.index] !== NO_END) write(endpoint)
-    for (const endpoint of this.#failovers.look(endpointIndex, situation)) write(endpoint)
-    for (const endpoint of this.unreliable.look(endpointIndex, situation)) {
+    for (const endpoint of this.#failovers.update(endpointIndex, situation)) write(endpoint)
+    for (const endpoint of this.unreliable.update(endpointIndex, situation)) {
       write(endpoint)
       // Incidents follow the epochs, and a confirmation changes no cell.
       for (const service of endpointIndex.configuration.endpoints[endpoint.index]!.servedBy) moved.add(service)
@@ -130,7 +130,7 @@ export class Verdicts implements KnownVerdicts {
     endpoint: IndexedEndpoint,
     keepsOut: boolean,
     endpointIndex: EndpointIndex,
-    situation: Situation,
+    situation: VerdictInputs,
   ): IndexedEndpoint {
     const record = this.records.of(endpoint)
     const { now } = situation
@@ -169,7 +169,7 @@ export class Verdicts implements KnownVerdicts {
 
   /** Switches to other endpoints of the same configuration in the `rows`. When this returns, new rows are filled. */
   follow(endpointIndex: EndpointIndex, before: EndpointIndex, rows: readonly number[], moved: Set<number>): void {
-    const placedIn = ({ configuration }: EndpointIndex): readonly Placed[] =>
+    const placedIn = ({ configuration }: EndpointIndex): readonly PlacedEndpoint[] =>
       rows
         .flatMap((row) => configuration.endpoints[row] ?? [])
         .map((configured) => ({ configured, record: this.records.of(configured.endpoint) }))
@@ -212,7 +212,7 @@ export class Verdicts implements KnownVerdicts {
     this.#hasTrial = true
   }
 
-  get requests(): Requests {
+  get requests(): ProbeRequests {
     return { compared: this.unreliable.compared, awaited: this.#failovers.awaited }
   }
 
@@ -228,7 +228,7 @@ export class Verdicts implements KnownVerdicts {
   release({ endpoints }: EndpointIndex, only?: readonly IndexedEndpoint[]): void {
     if (!this.#hasTrial) return
     this.#hasTrial = only !== undefined
-    for (const endpoint of (only ?? endpoints).filter((one) => this.records.of(one).isOnTrial)) {
+    for (const endpoint of (only ?? endpoints).filter((endpoint) => this.records.of(endpoint).isOnTrial)) {
       this.records.of(endpoint).isOnTrial = false
       this.#dueAt[endpoint.index] = AT_ONCE
     }
@@ -247,7 +247,7 @@ export class Verdicts implements KnownVerdicts {
     return this.records.memoryOf(id)
   }
 
-  #due({ endpoints, endpointsOf, list }: EndpointIndex, situation: Situation): Iterable<IndexedEndpoint> {
+  #due({ endpoints, endpointsOf, list }: EndpointIndex, situation: VerdictInputs): Iterable<IndexedEndpoint> {
     const before = this.#before
     const isOther =
       before === undefined ||
@@ -268,7 +268,8 @@ export class Verdicts implements KnownVerdicts {
     for (const position of findRemarked(before.passive, situation.passive, list))
       for (const endpoint of endpointsOf[position]!) due.add(endpoint)
     if (before.unreached !== situation.unreached)
-      for (const one of endpoints) if (before.unreached?.get(one.id) !== situation.unreached?.get(one.id)) due.add(one)
+      for (const endpoint of endpoints)
+        if (before.unreached?.get(endpoint.id) !== situation.unreached?.get(endpoint.id)) due.add(endpoint)
     return due
   }
 
@@ -276,11 +277,11 @@ export class Verdicts implements KnownVerdicts {
     endpoint: IndexedEndpoint,
     record: EndpointRecord,
     endpointIndex: EndpointIndex,
-    { states, passive, seenUp, hasFailed, contact, now }: Situation,
+    { states, passive, seenUp, hasFailed, contact, now }: VerdictInputs,
   ): void {
     const learn = (memory: EndpointMemory, view: number): EndpointMemory => {
       // A server that is cut off and sees nothing learns nothing, not even that votes are missing.
-      if (contact.phase === 'blind') return withoutDoubts(memory, now)
+      if (contact.phase === 'blind') return withoutOwnDoubts(memory, now)
       const state = settledStateOn(endpoint, states[view]!, passive[view]!)
       if (contact.phase === 'cut' && state !== TargetState.none) return memory
       // Peers whose beats have not arrived yet may outvote the first ones.
@@ -291,7 +292,7 @@ export class Verdicts implements KnownVerdicts {
       if (contact.awaitsPeers && isChange && (contact.keepsVerdicts || isUpState(stateOn(endpoint, seenUp))))
         return memory
       const staleAt = (): LivedTime => this.#unvoted.staleAt(endpoint, endpointIndex, this.#before, now)
-      const next = remember(memory, state, now, staleAt, isPassiveOn(endpoint, states[view]!, passive[view]!))
+      const next = updateMemory(memory, state, now, staleAt, isPassiveOn(endpoint, states[view]!, passive[view]!))
       if (isKeptOut(record) && isAlive(memory) && !isAlive(next)) return withoutFall(next, memory)
       const isContradicted = next.isRecalled && !next.isContradicted && endpoint.counting.some(hasFailed)
       return isContradicted ? { ...next, isContradicted } : next

@@ -15,14 +15,14 @@ import { addMs, earlierOf, type LivedTime, type Moment, maxOf, minOf, NO_END, ty
 import { type EndpointIndex, type IndexedEndpoint, stateOn } from '../table/endpoint-index.ts'
 import { lacksContact } from '../votes/contact.ts'
 import { isPassiveOn } from '../votes/passive-votes.ts'
-import type { Tally } from '../votes/tally.ts'
+import type { StepVotes } from '../votes/tally.ts'
 import { endpointCell, rampLengthMs } from './endpoint-cell.ts'
 import type { FirstFailures } from './first-failures.ts'
 import { avoidedUntil, type EndpointRecord, memoryIn } from './records/endpoint-record.ts'
 import { GLOBAL, returnsAt } from './records/pool-record.ts'
 
 /** The data that the table is computed from. */
-export interface Situation extends Tally, Moment {
+export interface VerdictInputs extends StepVotes, Moment {
   readonly overrides: readonly Override[]
   /** Overrides that begin later. When they change, `overrides` is a new list, too. */
   readonly planned: readonly Override[]
@@ -42,7 +42,7 @@ export interface EndpointFacts {
 export function writeEndpoint(
   endpointIndex: EndpointIndex,
   endpoint: IndexedEndpoint,
-  { states, passive, seenUp, hasFailed, contact, now, timeMs }: Situation,
+  { states, passive, seenUp, hasFailed, contact, now, timeMs }: VerdictInputs,
   { record, override, planned, failures, isSharing }: EndpointFacts,
 ): { readonly isNew: boolean; readonly dueAt: LivedTime } {
   const { configuration, targets } = endpointIndex

@@ -1,6 +1,6 @@
 import { type ProbeTarget, TargetState } from '@windrose/health'
 import { type ForeignFields, fieldsOf } from '../replication/entries/fields-of.ts'
-import type { SharedPart, Sharing } from '../replication/entries/part-sharing.ts'
+import type { PartSharing, SharedPart } from '../replication/entries/part-sharing.ts'
 import type { FleetProber } from '../replication/fleet-prober.ts'
 import { isVoting, type Peer, type Peers } from '../replication/peers.ts'
 import type { TargetDistributor } from '../replication/target-distributor.ts'
@@ -8,7 +8,7 @@ import type { EndpointIndex } from '../table/endpoint-index.ts'
 import type { Contact } from './contact.ts'
 
 interface FleetState {
-  readonly parts: Sharing
+  readonly parts: PartSharing
   readonly endpointIndex: EndpointIndex
   readonly contact: Contact
   readonly peers: readonly Peer[]

@@ -1,4 +1,4 @@
-import { hasFamily, isUpState, mayVote, type ProbeTarget, type TargetDetail, TargetState } from '@windrose/health'
+import { isUpState, mayVote, type ProbeTarget, reachesFamily, type TargetDetail, TargetState } from '@windrose/health'
 import { countVantages } from './contact.ts'
 
 /**
@@ -24,11 +24,11 @@ export function stanceOf(
   if (isUpState(states[position]!)) return 'reaches'
   if (detail?.isUp !== false) return 'open'
   if (states[position] === TargetState.down) return 'fails'
-  return detail.hasFailed && hasFamily(states, targets, position) ? 'fails' : 'abstains'
+  return detail.hasFailed && reachesFamily(states, targets, position) ? 'fails' : 'abstains'
 }
 
 /** A voting process, and its latest probe of the target. */
-export interface Witness {
+export interface NamedVoter {
   readonly vantage: string
   readonly reported: Uint8Array
   readonly detail: TargetDetail | undefined
@@ -38,7 +38,7 @@ export interface Witness {
 
 /** Returns the number of named vantages with a process in any of some stances. `behind` is one that does not have the target. */
 export function tallyNamed(
-  witnesses: readonly Witness[],
+  witnesses: readonly NamedVoter[],
   targets: readonly ProbeTarget[],
   position: number,
 ): (...stances: readonly (Stance | 'behind')[]) => number {

@@ -9,8 +9,8 @@ const DETAILS = { never: { isUp: false, hasFailed: true }, blind: { isUp: false 
  * and the one that is `behind` has another configuration.
  */
 function open({ vantages = 'all', verdict = 'none', address = '192.0.2.1', other = '192.0.2.2' } = {}) {
-  const targets = [address, other].map((one) =>
-    makeProbeTarget(one, one.includes(':') ? 'ipv6' : 'ipv4', { ...TCP, vantages }),
+  const targets = [address, other].map((host) =>
+    makeProbeTarget(host, host.includes(':') ? 'ipv6' : 'ipv4', { ...TCP, vantages }),
   )
   const named = new NamedVantages()
   return (text, now) => {
@@ -28,7 +28,7 @@ function open({ vantages = 'all', verdict = 'none', address = '192.0.2.1', other
       now,
     }
     named.see(heard, evidence)
-    const voters = heard.map((one) => ({ ...one, states: named.votesOf(one) }))
+    const voters = heard.map((peer) => ({ ...peer, states: named.votesOf(peer) }))
     return Object.keys(TargetState)[named.count(voters, new Uint8Array(2), evidence).global[0]]
   }
 }

@@ -1,16 +1,16 @@
 import {
   countVotes,
   type DetailLookup,
-  hasFamily,
   isUpState,
   mayVote,
   type ProbeTarget,
+  reachesFamily,
   secondResultMs,
   TargetState,
   type Vote,
-  type Votes,
+  type VoteTally,
 } from '@windrose/health'
-import { BEAT_MS, LastResult } from '@windrose/system'
+import { BEAT_MS, Memo } from '@windrose/system'
 import { stanceOf } from './named-tally.ts'
 
 interface Process extends Vote {
@@ -19,7 +19,7 @@ interface Process extends Vote {
 }
 
 /** What a step knows besides the states. */
-export interface Evidence {
+export interface VoteEvidence {
   readonly targets: readonly ProbeTarget[]
   readonly detailsOf: (key: string | undefined) => DetailLookup
   /** False for a server with another configuration, as during a rollout. */
@@ -33,7 +33,7 @@ export interface Evidence {
 }
 
 /** The votes, with the targets on which named vantages still have to vote. */
-export interface CountedVotes extends Votes {
+export interface CountedVotes extends VoteTally {
   /** The positions of the targets that are up only as long as some named vantages have not voted. */
   readonly undecided: ReadonlySet<number>
 }
@@ -60,7 +60,7 @@ export class NamedVantages {
   #unreached: ReadonlyMap<string | undefined, Unreached> = new Map()
 
   /** Takes the states as the voting processes report them. Call it at every step. */
-  see(heard: readonly Process[], evidence: Evidence): void {
+  see(heard: readonly Process[], evidence: VoteEvidence): void {
     const { targets, now } = evidence
     if (targets !== this.#targets) this.#isUsed = targets.some(({ check }) => check.vantages !== undefined)
     this.#targets = targets
@@ -70,7 +70,10 @@ export class NamedVantages {
     this.#unreached = UNREACHED.of(
       this,
       inputs,
-      () => new Map(all.map((one) => [one.key, findUnreached(one, all, this.#unreached.get(one.key), evidence)])),
+      () =>
+        new Map(
+          all.map((process) => [process.key, findUnreached(process, all, this.#unreached.get(process.key), evidence)]),
+        ),
     )
   }
 
@@ -86,12 +89,15 @@ export class NamedVantages {
   }
 
   /** Like `countVotes`, but an undecided target brings no endpoint up. */
-  count(voters: readonly Process[], own: Uint8Array, { verdictsOn }: Evidence): CountedVotes {
+  count(voters: readonly Process[], own: Uint8Array, { verdictsOn }: VoteEvidence): CountedVotes {
     const votes = countVotes(voters, own)
     const awaited = voters.map(({ key }) => this.#unreached.get(key)?.awaited ?? NOWHERE)
     if (awaited.every(({ length }) => length === 0)) return { ...votes, undecided: new Set() }
     return COUNTED.of(this, [this.#unreached, ...voters.map(({ states }) => states)], () => {
-      const against = voters.map((one, i) => ({ ...one, states: withState(one.states, awaited[i]!, TargetState.down) }))
+      const against = voters.map((voter, i) => ({
+        ...voter,
+        states: withState(voter.states, awaited[i]!, TargetState.down),
+      }))
       const atWorst = countVotes(against, own).global
       const undecided = atWorst
         .keys()
@@ -103,16 +109,16 @@ export class NamedVantages {
   }
 }
 
-const UNREACHED = new LastResult<ReadonlyMap<string | undefined, Unreached>>()
-const VOTES = new LastResult<Uint8Array>()
-const COUNTED = new LastResult<CountedVotes>()
+const UNREACHED = new Memo<ReadonlyMap<string | undefined, Unreached>>()
+const VOTES = new Memo<Uint8Array>()
+const COUNTED = new Memo<CountedVotes>()
 const NOWHERE = new Uint32Array()
 
 function findUnreached(
   { key, vantage, states }: Process,
   all: readonly Process[],
   before: Unreached | undefined,
-  { targets, detailsOf, hasSameTargets, verdictsOn, hasTrial, now }: Evidence,
+  { targets, detailsOf, hasSameTargets, verdictsOn, hasTrial, now }: VoteEvidence,
 ): Unreached {
   const since = new Map<string, number>()
   const against: number[] = []
@@ -124,7 +130,7 @@ function findUnreached(
     if (check.vantages === undefined || !mayVote(vantage, check)) continue
     const isReached =
       before?.since.has(id) || all.some((other) => isUpState(other.states[i]!) && mayVote(other.vantage, check))
-    if (!isReached || !hasFamily(states, targets, i)) continue
+    if (!isReached || !reachesFamily(states, targets, i)) continue
     details ??= detailsOf(key)
     const detail = details(i)
     const fails = stanceOf(states, detail, targets, i) === 'fails'

@@ -1,9 +1,9 @@
-import { allOf, listTargets, TargetState } from '@windrose/health'
+import { allChecksRule, createTargetList, TargetState } from '@windrose/health'
 import { packMarks, unpackMarks } from '../replication/entries/passive-marks.ts'
 import { countMarks, isPassiveOn, settledStateOn } from './passive-votes.ts'
 
 const { none, up, down } = TargetState
-const list = listTargets(['role', 'tcp'])
+const list = createTargetList(['role', 'tcp'])
 const voter = (word, i) => ({
   vantage: `v${i}`,
   states: Uint8Array.of({ active: up, passive: down, dead: down, silent: none }[word], up),
@@ -29,7 +29,7 @@ test.each([
   'an endpoint with a passive check and another that is %s is passive only if that one is up',
   (_, tcp, state, isPassive) => {
     const endpoint = {
-      rule: allOf(list.ids.map((id) => ({ check: id, target: id }))),
+      rule: allChecksRule(list.ids.map((id) => ({ check: id, target: id }))),
       positions: new Map(list.ids.map((id, i) => [id, i])),
     }
     const votes = [endpoint, Uint8Array.of(down, tcp), new Set(['role'])]

@@ -11,9 +11,9 @@ import type { Clocks } from '@windrose/system'
 import * as z from 'zod'
 import { fieldsOf } from '../replication/entries/fields-of.ts'
 import { AMOUNT } from '../replication/entries/foreign-data.ts'
-import type { SharedPart, Sharing } from '../replication/entries/part-sharing.ts'
+import type { PartSharing, SharedPart } from '../replication/entries/part-sharing.ts'
 import { readServerBody } from '../replication/entries/server-body.ts'
-import { EQUAL_MS } from '../replication/instructions/peer-uptimes.ts'
+import { EQUAL_CLOCKS_MS } from '../replication/instructions/peer-uptimes.ts'
 import { isVoting, type Peer } from '../replication/peers.ts'
 import type { EndpointIndex } from '../table/endpoint-index.ts'
 import type { KnownVerdicts } from '../table/known-verdicts.ts'
@@ -93,8 +93,8 @@ export class Pushes {
   merge(saved: unknown, readAt: number, { sender, epochMs }: Delivery = NO_DELIVERY): boolean {
     let hasChanged = false
     // Without zod: each server may send thousands at every beat, and a schema takes several times as long.
-    for (const [target, one] of Object.entries(fieldsOf(saved))) {
-      const [word, reason, ageMs, count, named] = Array.isArray(one) ? (one as unknown[]) : []
+    for (const [target, fields] of Object.entries(fieldsOf(saved))) {
+      const [word, reason, ageMs, count, named] = Array.isArray(fields) ? (fields as unknown[]) : []
       const status = PUSH_STATUSES.find((known) => known === word)
       if (status === undefined || typeof reason !== 'string' || !isCount(ageMs) || !isCount(count)) continue
       const known = this.#last.get(target)
@@ -108,7 +108,7 @@ export class Pushes {
       if (known !== undefined && !isLater(push, known, epochMs)) {
         if (count > (known.rivalCount ?? known.count)) known.rivalCount = count
         // A server that has lost its disk, and whose clock is behind, must learn the count that its next push has to beat.
-        if (push.takenAt > known.takenAt && count < known.count - EQUAL_MS) this.#hasUnsent = true
+        if (push.takenAt > known.takenAt && count < known.count - EQUAL_CLOCKS_MS) this.#hasUnsent = true
         continue
       }
       this.#last.set(target, push)
@@ -238,7 +238,7 @@ export class Pushes {
  */
 function isLater(push: CountedPush, known: CountedPush, epochMs: number): boolean {
   if (push.count === known.count) return push.status < known.status
-  const isAhead = ({ count, takenAt }: CountedPush): boolean => count > epochMs + takenAt + EQUAL_MS
+  const isAhead = ({ count, takenAt }: CountedPush): boolean => count > epochMs + takenAt + EQUAL_CLOCKS_MS
   const timeOf = ({ count, takenAt }: CountedPush): number => Math.min(count, epochMs + takenAt)
   return isAhead(push) === isAhead(known) ? push.count > known.count : timeOf(push) > timeOf(known)
 }
@@ -270,7 +270,7 @@ export class PushSharing {
   readonly #self: string
 
   /** `onReceived` is called when another server has sent a new push. */
-  constructor(pushes: Pushes, parts: Sharing, clock: Clocks, self: Named, onReceived: () => void) {
+  constructor(pushes: Pushes, parts: PartSharing, clock: Clocks, self: Named, onReceived: () => void) {
     this.#pushes = pushes
     this.#clock = clock
     this.#self = nameOf(self)

@@ -1,9 +1,9 @@
-import { listTargets, TargetState } from '@windrose/health'
+import { createTargetList, TargetState } from '@windrose/health'
 import { Peers, packedStates } from '../replication/peers.ts'
 import { START_MS } from './contact.ts'
 import { ReturningPeers } from './returning-peers.ts'
 
-const LIST = listTargets(['a'])
+const LIST = createTargetList(['a'])
 /** A rise takes 10.5 s. */
 const INDEX = { list: LIST, targets: [{ id: 'a', check: { intervalMs: 2000, timeoutMs: 500, rise: 4 } }] }
 const DOWN = packedStates(LIST, Uint8Array.of(TargetState.down))
@@ -33,7 +33,7 @@ test('an old failure of a returning peer counts only in a beat that it wrote aft
 
 test('an old failure of a returning peer is withheld although its first beat was for an unknown list of targets', () => {
   const counts = openFleet()
-  counts(60_000, 60_000, packedStates(listTargets(['a', 'b']), Uint8Array.of(TargetState.down, TargetState.up)))
+  counts(60_000, 60_000, packedStates(createTargetList(['a', 'b']), Uint8Array.of(TargetState.down, TargetState.up)))
   expect([counts(60_200, 60_200), counts(71_000, 71_000)]).toEqual([false, true])
 })
 

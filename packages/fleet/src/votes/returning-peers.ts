@@ -1,5 +1,5 @@
 import { isUpState, positionsIn, riseAfterCutMs, type TargetIds, TargetState, type Vote } from '@windrose/health'
-import { BEAT_MS, LastResult } from '@windrose/system'
+import { BEAT_MS, Memo } from '@windrose/system'
 import { isVoting, type Peer } from '../replication/peers.ts'
 import type { EndpointIndex } from '../table/endpoint-index.ts'
 import { type Contact, steadyMs } from './contact.ts'
@@ -66,7 +66,7 @@ export class ReturningPeers {
   }
 }
 
-const COUNTING = new LastResult<readonly Uint8Array[]>()
+const COUNTING = new Memo<readonly Uint8Array[]>()
 
 /** The votes of one voter that count. It also forgets its outdated failures that have risen, or that the others confirm. */
 function withoutOutdated(

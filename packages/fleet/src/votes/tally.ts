@@ -3,7 +3,7 @@ import type { Contact } from './contact.ts'
 import type { ScoreReport } from './samples/score-votes.ts'
 
 /** The votes of one step, as the verdicts need them. */
-export interface Tally {
+export interface StepVotes {
   /** The results by position of the target: first the common ones, then those of each vantage with a view. */
   readonly states: readonly Uint8Array[]
   /** By view: the ids of the targets that are passive if `states` has them as down. */

@@ -3,18 +3,18 @@ import {
   type DetailLookup,
   evaluateRule,
   findLenientChecks,
-  hasFamily,
+  reachesFamily,
   TargetState,
   unmarked,
 } from '@windrose/health'
 import { BEAT_MS } from '@windrose/system'
-import { type EndpointIndex, familyOf, type IndexedEndpoint } from '../table/endpoint-index.ts'
+import { type EndpointIndex, endpointFamily, type IndexedEndpoint } from '../table/endpoint-index.ts'
 import type { KnownVerdicts } from '../table/known-verdicts.ts'
 import { type Contact, lacksContact } from './contact.ts'
 import { stanceOf } from './named-tally.ts'
-import type { Evidence } from './named-vantages.ts'
+import type { VoteEvidence } from './named-vantages.ts'
 
-interface Sight {
+interface ReachInputs {
   readonly endpointIndex: EndpointIndex
   readonly verdicts: KnownVerdicts
   readonly contact: Contact
@@ -27,7 +27,7 @@ interface Process {
 }
 
 /** What the vantages say of a target that some of them have reached, and others have not. */
-export interface Reach {
+export interface TargetReach {
   readonly reached: readonly string[]
   /** Every probe from there has failed. Sorted. */
   readonly failing: readonly string[]
@@ -36,7 +36,7 @@ export interface Reach {
 }
 
 /** Whether most of the vantages with a result have never reached a target. A tie is not enough. */
-export function isUnreached({ reached, failing }: Reach): boolean {
+export function isMostlyUnreached({ reached, failing }: TargetReach): boolean {
   return failing.length > reached.length
 }
 
@@ -53,7 +53,7 @@ const REST_MS = 0.2
  * service has none of those, as when all addresses are private, nothing changes.
  */
 export class UnreachedTargets {
-  #targets: ReadonlyMap<string, Reach> = new Map()
+  #targets: ReadonlyMap<string, TargetReach> = new Map()
   #endpoints: ReadonlyMap<string, readonly string[]> = new Map()
   #inputs: readonly unknown[] = []
   #restsUntil = 0
@@ -61,7 +61,7 @@ export class UnreachedTargets {
   readonly #heardAt = new Map<string, number>()
 
   /** By id. Targets that all or no vantages have reached are left out. */
-  get targets(): ReadonlyMap<string, Reach> {
+  get targets(): ReadonlyMap<string, TargetReach> {
     return this.#targets
   }
 
@@ -75,21 +75,21 @@ export class UnreachedTargets {
    * rank that it remembers.
    */
   see(
-    { endpointIndex: index, verdicts, contact }: Sight,
+    { endpointIndex: index, verdicts, contact }: ReachInputs,
     heard: readonly Process[],
-    { detailsOf, now }: Evidence,
+    { detailsOf, now }: VoteEvidence,
   ): void {
     if (!this.#hasRecalled) this.#endpoints = verdicts.listUnreached()
     this.#hasRecalled = true
     if (lacksContact(contact) || now < this.#restsUntil) return
     // Nothing announces new details, so they are read again with each beat.
     const inputs = [index, Math.floor(now / BEAT_MS), ...heard.map(({ states }) => states)]
-    if (inputs.length === this.#inputs.length && inputs.every((one, i) => one === this.#inputs[i])) return
+    if (inputs.length === this.#inputs.length && inputs.every((input, i) => input === this.#inputs[i])) return
     this.#inputs = inputs
     for (const { vantage } of heard) this.#heardAt.set(vantage, now)
     for (const [vantage, at] of this.#heardAt) if (now - at > KEPT_MS) this.#heardAt.delete(vantage)
     this.#targets = this.#findTargets(index, heard, detailsOf)
-    const isUsed = this.#endpoints.size > 0 || this.#targets.values().some(isUnreached)
+    const isUsed = this.#endpoints.size > 0 || this.#targets.values().some(isMostlyUnreached)
     const read = this.#targets.size + (isUsed ? index.endpoints.length : 0)
     if (read > FEW) this.#restsUntil = now + read * REST_MS
     if (!isUsed) return
@@ -99,16 +99,16 @@ export class UnreachedTargets {
     ])
     const isSame =
       endpoints.size === this.#endpoints.size &&
-      endpoints.entries().every(([id, one]) => this.#endpoints.get(id) === one)
+      endpoints.entries().every(([id, vantages]) => this.#endpoints.get(id) === vantages)
     if (!isSame) this.#endpoints = endpoints
   }
 
   #findTargets(
     { targets }: EndpointIndex,
     heard: readonly Process[],
-    detailsOf: Evidence['detailsOf'],
-  ): Map<string, Reach> {
-    const found = new Map<string, Reach>()
+    detailsOf: VoteEvidence['detailsOf'],
+  ): Map<string, TargetReach> {
+    const found = new Map<string, TargetReach>()
     const details: DetailLookup[] = []
     for (const i of findSplit(heard)) {
       const { id, check } = targets[i]!
@@ -117,7 +117,7 @@ export class UnreachedTargets {
       const failing = new Set<string>()
       const awaited = new Set<string>()
       for (const [n, { key, vantage, states }] of heard.entries()) {
-        if (reached.has(vantage) || !hasFamily(states, targets, i)) continue
+        if (reached.has(vantage) || !reachesFamily(states, targets, i)) continue
         details[n] ??= detailsOf(key)
         const detail = details[n](i)
         if (detail === undefined) awaited.add(vantage)
@@ -137,8 +137,8 @@ export class UnreachedTargets {
     const { endpoints, targets, configuration } = index
     const found = new Map<string, readonly string[]>()
     const lenient = findLenientChecks(configuration.checks ?? [])
-    const reachAt = (i: number): Reach | undefined => this.#targets.get(targets[i]!.id)
-    const isMinor = (i: number): boolean => reachAt(i) !== undefined && isUnreached(reachAt(i)!)
+    const reachAt = (i: number): TargetReach | undefined => this.#targets.get(targets[i]!.id)
+    const isMinor = (i: number): boolean => reachAt(i) !== undefined && isMostlyUnreached(reachAt(i)!)
     const places = new Set(heard.map(({ vantage }) => vantage)).size
     const isMajor = (i: number): boolean => !isMinor(i) && 2 * vantagesWithState(heard, i).size > places
     // A changed check has new targets. An endpoint keeps its lower rank until their results are in.
@@ -149,11 +149,13 @@ export class UnreachedTargets {
     }
     const groupsOf = ({ index: row }: IndexedEndpoint): readonly string[] => {
       const { endpoint, servedBy, lastResortOf = [] } = configuration.endpoints[row]!
-      return servedBy.filter((one) => !lastResortOf.includes(one)).map((one) => `${one} ${familyOf(endpoint)}`)
+      return servedBy
+        .filter((service) => !lastResortOf.includes(service))
+        .map((service) => `${service} ${endpointFamily(endpoint)}`)
     }
     const probed = endpoints.filter(({ counting }) => counting.length > 0)
     const groupsWith = (counts: (i: number) => boolean): ReadonlySet<string> =>
-      new Set(probed.filter((one) => passes(one, counts)).flatMap(groupsOf))
+      new Set(probed.filter((endpoint) => passes(endpoint, counts)).flatMap(groupsOf))
     const withMajor = groupsWith(isMajor)
     const withOther = groupsWith((i) => !isMinor(i))
     for (const endpoint of probed) {
@@ -161,7 +163,7 @@ export class UnreachedTargets {
       const [isLow, better] = before === undefined ? [isMinor, withMajor] : [mayBeMinor, withOther]
       if (
         passes(endpoint, (i, check) => lenient.has(check) || !isLow(i)) ||
-        !groupsOf(endpoint).some((one) => better.has(one))
+        !groupsOf(endpoint).some((group) => better.has(group))
       )
         continue
       const failing = [...new Set(endpoint.counting.filter(isMinor).flatMap((i) => reachAt(i)!.failing))]

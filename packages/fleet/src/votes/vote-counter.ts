@@ -24,12 +24,12 @@ import type { ReplicationOptions } from '../replication/replication-options.ts'
 import type { EndpointIndex } from '../table/endpoint-index.ts'
 import type { KnownVerdicts } from '../table/known-verdicts.ts'
 import { type Contact, hearsMost, nextContact } from './contact.ts'
-import { type CountedVotes, type Evidence, NamedVantages } from './named-vantages.ts'
+import { type CountedVotes, NamedVantages, type VoteEvidence } from './named-vantages.ts'
 import { countMarks, type MarkedVote } from './passive-votes.ts'
 import type { Pushes } from './pushes.ts'
 import { ReturningPeers } from './returning-peers.ts'
 import type { ScoreReport } from './samples/score-votes.ts'
-import type { Tally } from './tally.ts'
+import type { StepVotes } from './tally.ts'
 import { UnreachedTargets } from './unreached-targets.ts'
 
 /** A process that votes. This server has no key. */
@@ -105,7 +105,7 @@ export class VoteCounter {
   }
 
   /** Updates the contact, and counts what this server and its peers report now. */
-  count({ endpointIndex, pushes, verdicts }: FleetState, at: Moment): Tally {
+  count({ endpointIndex, pushes, verdicts }: FleetState, at: Moment): StepVotes {
     const { list, table, targets } = endpointIndex
     const { now } = at
     const peers = this.#reader.all(now)
@@ -223,18 +223,18 @@ export class VoteCounter {
 
   /** All processes that vote now, this server first. */
   voters(endpointIndex: EndpointIndex): readonly Voter[] {
-    return this.#connected(endpointIndex).map((one) => {
-      const { key, vantage, name, states: reported, passive } = one
-      const counted = key === undefined ? this.#prober.counted?.() : one.counted
-      const early = key === undefined ? this.#prober.early?.() : one.body?.early
-      const sampled = key === undefined ? this.#prober.sampled?.() : one.body?.sampled
+    return this.#connected(endpointIndex).map((process) => {
+      const { key, vantage, name, states: reported, passive } = process
+      const counted = key === undefined ? this.#prober.counted?.() : process.counted
+      const early = key === undefined ? this.#prober.early?.() : process.body?.early
+      const sampled = key === undefined ? this.#prober.sampled?.() : process.body?.sampled
       const unreliable = (): readonly string[] =>
         key === undefined ? this.#prober.unreliable() : this.#reader.unreliable(key)
       return {
         key,
         vantage,
         name,
-        states: this.#named.votesOf(one),
+        states: this.#named.votesOf(process),
         reported,
         passive,
         counted,
@@ -263,7 +263,7 @@ export class VoteCounter {
     verdicts: KnownVerdicts,
     own: DetailLookup,
     now: number,
-  ): Evidence {
+  ): VoteEvidence {
     const differs = ({ kind, body }: Peer): boolean => kind === 'server' && body.revision !== configuration.revision
     return {
       targets,

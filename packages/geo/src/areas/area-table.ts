@@ -44,10 +44,10 @@ export function formatMatcher(matcher: AreaMatcher): string {
 
 /** A key that is equal for matchers that match the same clients. */
 export function matcherKey(matcher: AreaMatcher): string {
-  return 'name' in matcher ? formatMatcher({ ...matcher, name: foldName(matcher.name) }) : formatMatcher(matcher)
+  return 'name' in matcher ? formatMatcher({ ...matcher, name: foldPlaceName(matcher.name) }) : formatMatcher(matcher)
 }
 
 /** A name in the form used for comparison: case and the encoding of accents do not matter. */
-export function foldName(name: string): string {
+export function foldPlaceName(name: string): string {
   return name.normalize('NFC').toLowerCase()
 }

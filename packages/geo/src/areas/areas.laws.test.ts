@@ -98,7 +98,7 @@ describe('for any databases, areas and rules', () => {
     return networks
       .filter(({ prefix }) => containsAddress(prefix, client))
       .reduce<T | undefined>(
-        (best, one) => (best === undefined || one.prefix.length > best.prefix.length ? one : best),
+        (best, entry) => (best === undefined || entry.prefix.length > best.prefix.length ? entry : best),
         undefined,
       )
   }
@@ -157,7 +157,7 @@ describe('for any databases, areas and rules', () => {
             )
           const point = here && pointOf(here)
           const asn = isSpecial ? undefined : numbered.flatMap((networks) => longest(networks, client)?.what ?? [])[0]
-          const sameSites = (one: (typeof rules)[number]) => one.sites.join() === rule?.sites.join()
+          const sameSites = (candidate: (typeof rules)[number]) => candidate.sites.join() === rule?.sites.join()
           return {
             rule: rule === undefined ? -1 : rules.findIndex(sameSites),
             view: 0,

@@ -157,9 +157,9 @@ describe('areas and rules', () => {
   test('other areas make another map, and equal areas the same map, however they are written', () => {
     const spec = (areas: AreaTable): MapSpec => ({ sites: [], preferred: 3, rules: [], areas: [areas] })
     const specs = [table('city:DE/Testburg'), table('city:DE/TESTBURG'), table('city:DE/Other')].map(spec)
-    const [one, same, other] = compileMaps([CITY], specs).map(({ key }) => key)
-    expect(same).toBe(one)
-    expect(other).not.toBe(one)
+    const [first, same, other] = compileMaps([CITY], specs).map(({ key }) => key)
+    expect(same).toBe(first)
+    expect(other).not.toBe(first)
   })
 })
 

@@ -5,7 +5,7 @@ import type { Located } from '../places/locate.ts'
 import type { Place } from '../places/place.ts'
 import type { Region } from '../places/region-table.ts'
 import { AreaIndex } from './area-index.ts'
-import { type AreaRule, type AreaTable, foldName } from './area-table.ts'
+import { type AreaRule, type AreaTable, foldPlaceName } from './area-table.ts'
 
 /** The area of an address, and the database that decided it. */
 export interface MatchedArea {
@@ -49,8 +49,8 @@ function regionOf({ country = '', continent, subdivisionNames, city }: Place): R
   return {
     country,
     continent: continent ?? continentCode(country),
-    subdivisions: subdivisionNames.map(foldName),
-    city: foldName(city ?? ''),
+    subdivisions: subdivisionNames.map(foldPlaceName),
+    city: foldPlaceName(city ?? ''),
   }
 }
 

@@ -1,6 +1,6 @@
-import { asnOf } from '../learnt/learnt-map.ts'
+import { asnOfGroup } from '../learnt/learnt-map.ts'
 import type { MapSpec } from '../map-spec.ts'
-import { type AreaMatcher, foldName } from './area-table.ts'
+import { type AreaMatcher, foldPlaceName } from './area-table.ts'
 
 /** The areas that some maps name. Only these fields are read from the databases, and places differ only in these. */
 export interface NamedAreas {
@@ -17,14 +17,14 @@ export interface NamedAreas {
 
 /** Everything that the areas and the learnt groups of the maps name. */
 export function namedAreas(specs: readonly Pick<MapSpec, 'areas' | 'learnt'>[]): NamedAreas {
-  const named = nameAreas(specs.flatMap(({ areas = [] }) => areas.flat()).map(({ of }) => of))
+  const named = areasNamedBy(specs.flatMap(({ areas = [] }) => areas.flat()).map(({ of }) => of))
   // All maps of a configuration have the same learnt map, or none.
   const groups = specs.find(({ learnt }) => learnt !== undefined)?.learnt?.groups.keys() ?? []
-  return { ...named, asns: [...new Set([...named.asns, ...[...groups].flatMap((group) => asnOf(group) ?? [])])] }
+  return { ...named, asns: [...new Set([...named.asns, ...[...groups].flatMap((group) => asnOfGroup(group) ?? [])])] }
 }
 
 /** Everything that the matchers name. */
-export function nameAreas(matchers: readonly AreaMatcher[]): NamedAreas {
+export function areasNamedBy(matchers: readonly AreaMatcher[]): NamedAreas {
   const ofKind = <K extends AreaMatcher['kind']>(kind: K) =>
     matchers.filter((matcher): matcher is Extract<AreaMatcher, { kind: K }> => matcher.kind === kind)
   return {
@@ -43,8 +43,8 @@ function byCountry(matchers: readonly { country: string; name: string }[]): Read
   const names = new Map<string, Set<string>>()
   for (const { country, name } of matchers) {
     const known = names.get(country)
-    if (known === undefined) names.set(country, new Set([foldName(name)]))
-    else known.add(foldName(name))
+    if (known === undefined) names.set(country, new Set([foldPlaceName(name)]))
+    else known.add(foldPlaceName(name))
   }
   return names
 }

@@ -21,7 +21,7 @@ export class Classifier {
 
   /** The number of a class. */
   number(clientClass: ClientClass): number {
-    const key = keyOf(clientClass)
+    const key = clientClassKey(clientClass)
     const known = this.#numbers.get(key)
     if (known !== undefined) return known
     this.#numbers.set(key, this.classes.length)
@@ -35,6 +35,6 @@ export class Classifier {
 }
 
 /** A key that is equal for equal classes. It leaves out `others`, which follows from the rest. */
-function keyOf({ rule, view, sites, areas, endsSoon }: ClientClass): string {
+function clientClassKey({ rule, view, sites, areas, endsSoon }: ClientClass): string {
   return `${rule} ${view} ${sites.join()} ${areas.join()} ${endsSoon}`
 }

@@ -187,13 +187,13 @@ describe('classes', () => {
 
 describe('maps', () => {
   test('equal specs give maps with one key, whatever the comments and the order of sites', () => {
-    const one = spec({ '8.0.0.0/8': [2] })
+    const first = spec({ '8.0.0.0/8': [2] })
     const commented = {
-      ...one,
-      rules: one.rules.map((rule) => ({ ...rule, comment: 'x' })),
+      ...first,
+      rules: first.rules.map((rule) => ({ ...rule, comment: 'x' })),
       sites: [...SITES].reverse(),
     }
-    const maps = compileMaps([HALVES], [one, commented, spec()])
+    const maps = compileMaps([HALVES], [first, commented, spec()])
     expect(maps[1].key).toBe(maps[0].key)
     expect(maps[2].key).not.toBe(maps[0].key)
   })
@@ -234,14 +234,14 @@ test('for any database and rules, a class has the matching rule, or is special, 
         ['99.0.0.0/8', { country_code: 'US' }],
       ]
       const database = makeDatabase(Object.fromEntries(entries))
-      const one = { ...spec(Object.fromEntries(laid.map(([prefix, list]) => [formatPrefix(prefix), list]))), sites }
-      const map = compile([database], one)
+      const first = { ...spec(Object.fromEntries(laid.map(([prefix, list]) => [formatPrefix(prefix), list]))), sites }
+      const map = compile([database], first)
       const order = orderOf(sites, 3)
       const firstWith = (index: number) =>
-        one.rules.findIndex(({ sites: s }) => s.join() === one.rules[index]!.sites.join())
+        first.rules.findIndex(({ sites: s }) => s.join() === first.rules[index]!.sites.join())
       const expected = (client: Address) => {
-        const rule = matchRule(one.rules, client)
-        if (rule !== undefined) return { rule: firstWith(rule), view: 0, sites: one.rules[rule]!.sites, areas: [] }
+        const rule = matchRule(first.rules, client)
+        if (rule !== undefined) return { rule: firstWith(rule), view: 0, sites: first.rules[rule]!.sites, areas: [] }
         if (isSpecialPurpose(client)) return undefined
         const point = locate([database], client)[0]?.place.coordinates
         return { rule: -1, view: 0, sites: point === undefined ? [] : order.nearest(point), areas: [] }
@@ -311,8 +311,8 @@ describe('views', () => {
   })
 
   test('other views make another map', () => {
-    const [one, two, three] = compileMaps([HALVES], [spec(), spec({}, { views }), spec()])
-    expect(one.key).toBe(three.key)
-    expect(two.key).not.toBe(one.key)
+    const [first, second, third] = compileMaps([HALVES], [spec(), spec({}, { views }), spec()])
+    expect(first.key).toBe(third.key)
+    expect(second.key).not.toBe(first.key)
   })
 })

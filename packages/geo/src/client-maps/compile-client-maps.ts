@@ -8,13 +8,13 @@ import { overlay } from '../overlay.ts'
 import type { PlaceMap } from '../places/place-map.ts'
 import { Classifier } from './classifier.ts'
 import { Districts, TABLE_ENTRIES_MAX } from './districts.ts'
-import { type ClassLayer, hasNetworks, networkLayer, onceForEachPair, ruleLayer, specialLayer } from './layers.ts'
+import { type ClassLayer, hasNetworks, memoizePairs, networkLayer, ruleLayer, specialLayer } from './layers.ts'
 import { learntLayer } from './learnt-layer.ts'
 import { PlaceKinds } from './place-kinds.ts'
 import { prefixLayer } from './prefix-layer.ts'
 
 /** A layer in the trie. Each leaf of the layer makes a new profile of each profile that it covers. */
-interface Laid {
+interface AppliedLayer {
   readonly layer: ClassLayer
   /** Its profiles have the next numbers after those of the layers below. */
   readonly profiles: readonly { readonly below: number; readonly leaf: number }[]
@@ -48,9 +48,9 @@ export function compileClientMaps(
   const trie = new BinaryTrie(placeMap.trie.size + 1024)
   let roots = placeMap.trie.copyLeaves(placeMap, kinds.kindOf, trie)
   let size = kinds.size
-  const laid = listLayers(placeMap, specs, distances, now).map((layer): Laid => {
-    const profiles: Laid['profiles'][number][] = []
-    const above = { ...layer, combine: onceForEachPair((below, leaf) => size + profiles.push({ below, leaf }) - 1) }
+  const applied = listLayers(placeMap, specs, distances, now).map((layer): AppliedLayer => {
+    const profiles: AppliedLayer['profiles'][number][] = []
+    const above = { ...layer, combine: memoizePairs((below, leaf) => size + profiles.push({ below, leaf }) - 1) }
     roots = { ipv4: overlay(trie, roots.ipv4, above, layer.ipv4), ipv6: overlay(trie, roots.ipv6, above, layer.ipv6) }
     size += profiles.length
     return { layer, profiles }
@@ -62,7 +62,7 @@ export function compileClientMaps(
     const classifier = new Classifier(spec, distances)
     kinds.classify(classifier, classOf)
     let profile = kinds.size
-    for (const { layer, profiles } of laid) {
+    for (const { layer, profiles } of applied) {
       const combine = layer.combineIn(classifier)
       for (const { below, leaf } of profiles) classOf[profile++] = combine?.(classOf[below]!, leaf) ?? classOf[below]!
     }
@@ -76,8 +76,8 @@ export function compileClientMaps(
   const surroundings = specs.length > 1 ? buildSurroundings(trie, roots) : new Uint32Array(0)
   return districts.tables().map((table, i) => {
     // Another build may number the classes of the same spec differently.
-    const made = JSON.stringify([placeMap.hash, mapSpecKey(specs[i]!, now), classes[i]])
-    const key = hash('sha256', made, 'base64url').slice(0, 16)
+    const inputs = JSON.stringify([placeMap.hash, mapSpecKey(specs[i]!, now), classes[i]])
+    const key = hash('sha256', inputs, 'base64url').slice(0, 16)
     return { key, world, surroundings, classOf: table, classes: classes[i]! }
   })
 }

@@ -1,6 +1,6 @@
 import { BinaryTrie, type Prefix, SPECIAL_PURPOSE, type TrieRoots } from '@windrose/ip'
 import { SPECIAL_CLASS } from '@windrose/steering'
-import { type MapRule, type MapSpec, phaseOf } from '../map-spec.ts'
+import { type MapRule, type MapSpec, rulePhaseAt } from '../map-spec.ts'
 import type { Layer } from '../overlay.ts'
 import type { NetworkMap } from '../places/network-map.ts'
 import type { Classifier } from './classifier.ts'
@@ -14,14 +14,14 @@ export interface ClassLayer extends TrieRoots, Omit<Layer, 'combine'> {
 /** The layer of special-purpose prefixes: such an address reveals nothing about the client's location. */
 export function specialLayer(): ClassLayer {
   const prefixes = SPECIAL_PURPOSE.map((prefix) => ({ prefix, leaf: SPECIAL_CLASS }))
-  return { ...layPrefixes(prefixes), hidesBelow: true, combineIn: () => () => SPECIAL_CLASS }
+  return { ...buildLayerTrie(prefixes), hidesBelow: true, combineIn: () => () => SPECIAL_CLASS }
 }
 
 /** The layer of networks: a client in a listed network gets its area in each table that names the network. */
 export function networkLayer({ asns, ...networks }: NetworkMap): ClassLayer {
   const combineIn: ClassLayer['combineIn'] = (classifier) => {
     if (!hasNetworks(classifier.spec)) return undefined
-    return onceForEachPair((below, above) => {
+    return memoizePairs((below, above) => {
       const { areas, ...rest } = classifier.at(below)
       const named = areas.map((area, table) => classifier.tables[table]!.ofNetwork(asns[above - 1]!)?.area ?? area)
       return classifier.number({ ...rest, areas: named })
@@ -44,31 +44,31 @@ export function hasNetworks({ areas = [] }: MapSpec): boolean {
 export function ruleLayer(rules: readonly MapRule[], now: number): ClassLayer {
   const firstWith = new Map<string, number>()
   const prefixes = rules.flatMap((rule, index) => {
-    const phase = phaseOf(rule, now)
+    const phase = rulePhaseAt(rule, now)
     if (phase === 'is over') return []
     const key = `${rule.view ?? 0} ${rule.sites.join()} ${phase}`
     return [{ prefix: rule.prefix, leaf: firstWith.getOrInsert(key, index) + 1 }]
   })
   const combineIn: ClassLayer['combineIn'] = (classifier) => {
     if (classifier.spec.rules !== rules) return undefined
-    return onceForEachPair((below, above) => {
+    return memoizePairs((below, above) => {
       const rule = rules[above - 1]!
       const order = classifier.order.startingWith(rule.sites, rule.at)
       const { areas } = classifier.at(below)
-      const endsSoon = phaseOf(rule, now) === 'ends soon' ? { endsSoon: true as const } : {}
+      const endsSoon = rulePhaseAt(rule, now) === 'ends soon' ? { endsSoon: true as const } : {}
       return classifier.number({ rule: above - 1, view: rule.view ?? 0, ...order, areas, ...endsSoon })
     })
   }
-  return { ...layPrefixes(prefixes), hidesBelow: false, combineIn }
+  return { ...buildLayerTrie(prefixes), hidesBelow: false, combineIn }
 }
 
-interface LaidPrefix {
+interface PrefixLeaf {
   readonly prefix: Prefix
   readonly leaf: number
 }
 
 /** Makes a trie of the prefixes and their leaves; the longest prefix wins. */
-export function layPrefixes(prefixes: readonly LaidPrefix[]): TrieRoots & { readonly trie: BinaryTrie } {
+export function buildLayerTrie(prefixes: readonly PrefixLeaf[]): TrieRoots & { readonly trie: BinaryTrie } {
   const trie = new BinaryTrie()
   const roots = { ipv4: 0, ipv6: 0 }
   for (const { prefix, leaf } of [...prefixes].sort((a, b) => a.prefix.length - b.prefix.length)) {
@@ -79,7 +79,7 @@ export function layPrefixes(prefixes: readonly LaidPrefix[]): TrieRoots & { read
 }
 
 /** Memoizes a function of two numbers below 2^24. There are few distinct pairs, but each occurs at many places of a trie. */
-export function onceForEachPair(combine: Layer['combine']): Layer['combine'] {
+export function memoizePairs(combine: Layer['combine']): Layer['combine'] {
   const known = new Map<number, number>()
   return (below, above) => {
     const key = above * 2 ** 24 + below

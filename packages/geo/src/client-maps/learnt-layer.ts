@@ -2,10 +2,10 @@ import { BinaryTrie, readPrefix, type TrieRoots } from '@windrose/ip'
 import { orderByRoundTrip, sumCorrections } from '../distance/round-trips.ts'
 import { type SiteDistances, sortByDistance } from '../distance/site-distances.ts'
 import type { Order } from '../distance/site-order.ts'
-import { asnOf, type LearntMap, providerGroup } from '../learnt/learnt-map.ts'
+import { asnOfGroup, type LearntMap, providerGroup } from '../learnt/learnt-map.ts'
 import { halfOf, overlay } from '../overlay.ts'
 import type { PlaceMap } from '../places/place-map.ts'
-import { type ClassLayer, layPrefixes, onceForEachPair } from './layers.ts'
+import { buildLayerTrie, type ClassLayer, memoizePairs } from './layers.ts'
 
 /**
  * The layer of learnt round trips. It changes only the order of sites. A correction is added to a distance, so the layer is made
@@ -16,9 +16,9 @@ export function learntLayer(learntMap: LearntMap, map: PlaceMap, distances: Site
   const { places, networks } = map
   const prefixes = groups
     .keys()
-    .filter((group) => asnOf(group) === undefined)
+    .filter((group) => asnOfGroup(group) === undefined)
     .toArray()
-  const { trie, ...ofPrefixes } = layPrefixes(
+  const { trie, ...ofPrefixes } = buildLayerTrie(
     prefixes.map((text, i) => ({ prefix: readPrefix(text)!.prefix, leaf: i + 1 })),
   )
   /** The leaves of `trie` with the networks laid over them: a prefix and an AS, each from 1, or 0 for none. */
@@ -26,11 +26,11 @@ export function learntLayer(learntMap: LearntMap, map: PlaceMap, distances: Site
     [0, 0],
     ...prefixes.map((_, i) => [i + 1, 0] as const),
   ]
-  const joinNetwork = onceForEachPair((prefix, network) => members.push([prefix, network]) - 1)
+  const joinNetwork = memoizePairs((prefix, network) => members.push([prefix, network]) - 1)
   const kmOf = new Map<number, readonly number[]>()
   const columns = [...distances.sites.keys()]
   const corrected: { readonly km: readonly number[]; readonly corrections: ReturnType<typeof sumCorrections> }[] = []
-  const leafOf = onceForEachPair((place, member) => {
+  const leafOf = memoizePairs((place, member) => {
     const [prefix, network] = members[member]!
     const { country } = places.regions[places.region(place)]!
     const names = [

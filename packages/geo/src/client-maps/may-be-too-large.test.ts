@@ -1,4 +1,4 @@
-import { nameAreas } from '../areas/named-areas.ts'
+import { areasNamedBy } from '../areas/named-areas.ts'
 import { openDatabase } from '../databases/open-database.ts'
 import { defaultDatabase } from '../mmdb/default-database.ts'
 import { mapPlaces } from '../places/place-map.ts'
@@ -9,7 +9,7 @@ test('the included database has fewer places than check assumes, even if areas n
     { kind: 'country', country: 'DE' },
     { kind: 'subdivision', country: 'US', name: 'CA' },
   ]
-  const { size } = mapPlaces([openDatabase(defaultDatabase())], nameAreas(areas)).places
+  const { size } = mapPlaces([openDatabase(defaultDatabase())], areasNamedBy(areas)).places
   expect([size > 1000, 2 * size < INCLUDED_DISTRICTS_MAX]).toEqual([true, true])
 })
 

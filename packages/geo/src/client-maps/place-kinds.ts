@@ -6,7 +6,7 @@ import type { MapSpec } from '../map-spec.ts'
 import type { PlaceTable } from '../places/place-table.ts'
 import type { Classifier } from './classifier.ts'
 
-interface Kind {
+interface PlaceKind {
   readonly region: number
   /** The distances of its first place; undefined if that has no coordinates. */
   readonly km: readonly number[] | undefined
@@ -23,7 +23,7 @@ export class PlaceKinds {
   /** The kind of each place, by place number. */
   readonly kindOf: Int32Array
   readonly #places: PlaceTable
-  readonly #kinds: Kind[] = [{ region: 0, km: undefined, views: [] }]
+  readonly #kinds: PlaceKind[] = [{ region: 0, km: undefined, views: [] }]
   /** By spec: an index into the `views` of a kind. */
   readonly #ways = new Map<MapSpec, number>()
 

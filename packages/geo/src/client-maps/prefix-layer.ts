@@ -1,9 +1,9 @@
 import { BinaryTrie, formatPrefix, type Prefix } from '@windrose/ip'
 import type { MapSpec } from '../map-spec.ts'
-import { type ClassLayer, onceForEachPair } from './layers.ts'
+import { type ClassLayer, memoizePairs } from './layers.ts'
 
 /** An area that names a prefix. `spec` is a position among all specs. */
-type Naming = readonly [spec: number, table: number, area: number]
+type PrefixReference = readonly [spec: number, table: number, area: number]
 
 /**
  * The layer of all prefixes that areas name. It changes areas, never sites, not even those of rules.
@@ -18,7 +18,7 @@ export function prefixLayer(specs: readonly MapSpec[]): ClassLayer {
   const parents = [0]
   const leaves = new Map<string, number>()
   /** By spec, and then by leaf. */
-  const named = new Map(specs.map((spec) => [spec, new Map<number, Naming[]>()]))
+  const named = new Map(specs.map((spec) => [spec, new Map<number, PrefixReference[]>()]))
   for (const { prefix, namings } of listPrefixes(specs).sort((a, b) => a.prefix.length - b.prefix.length)) {
     const family = prefix.address.length === 4 ? 'ipv4' : 'ipv6'
     const parent = leafAround(trie, roots[family], prefix)
@@ -46,7 +46,7 @@ export function prefixLayer(specs: readonly MapSpec[]): ClassLayer {
         : own
             .get(leaf)!
             .reduce((all, [, table, area]) => all.with(table, area), withAreas(areas, innermost[parents[leaf]!]!))
-    const combine = onceForEachPair((below, leaf) => {
+    const combine = memoizePairs((below, leaf) => {
       const { areas, ...rest } = classifier.at(below)
       return classifier.number({ ...rest, areas: withAreas(areas, leaf) })
     })
@@ -56,8 +56,8 @@ export function prefixLayer(specs: readonly MapSpec[]): ClassLayer {
 }
 
 /** The distinct prefixes that areas name, each with those areas. */
-function listPrefixes(specs: readonly MapSpec[]): { readonly prefix: Prefix; readonly namings: Naming[] }[] {
-  const all = new Map<string, { readonly prefix: Prefix; readonly namings: Naming[] }>()
+function listPrefixes(specs: readonly MapSpec[]): { readonly prefix: Prefix; readonly namings: PrefixReference[] }[] {
+  const all = new Map<string, { readonly prefix: Prefix; readonly namings: PrefixReference[] }>()
   for (const [spec, { areas = [] }] of specs.entries()) {
     for (const [table, rules] of areas.entries()) {
       for (const { of, area } of rules) {

@@ -2,7 +2,7 @@ import { closeSync, constants, fstatSync, openSync, readSync } from 'node:fs'
 import type { Address } from '@windrose/ip'
 import { compilePath, FieldReader } from '../mmdb/field-reader.ts'
 import { COUNTRY_PATHS } from '../mmdb/schema.ts'
-import { dataOffset, dataStart, METADATA_MARKER, readRecord, type SearchTree } from '../mmdb/search-tree.ts'
+import { dataOffset, dataStart, METADATA_MARKER, readTreeRecord, type SearchTree } from '../mmdb/search-tree.ts'
 import { unwrapAddress } from '../places/locate.ts'
 import { openDatabase } from './open-database.ts'
 
@@ -66,7 +66,7 @@ export class CountryFinder {
       const first = record - (record % NODES_READ)
       if (first !== this.#first) this.#file.read(tree.octets, (first * tree.recordSize) / 4)
       this.#first = first
-      record = readRecord(tree, record - first, (address[bit >> 3]! >> (7 - (bit & 7))) & 1)
+      record = readTreeRecord(tree, record - first, (address[bit >> 3]! >> (7 - (bit & 7))) & 1)
     }
     return record
   }

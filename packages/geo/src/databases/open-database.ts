@@ -2,7 +2,7 @@ import { readFileSync, statSync } from 'node:fs'
 import { type Address, formatAddress, isSpecialPurpose } from '@windrose/ip'
 import { composeGeofeed, placeRows } from '../geofeed/compose-geofeed.ts'
 import { readNetworkTable, type TableProblem } from '../geofeed/network-table.ts'
-import { type Database, type DatabaseProblem, oneLine, openDatabaseOctets } from '../mmdb/database.ts'
+import { type Database, type DatabaseProblem, firstLineOfError, openDatabaseOctets } from '../mmdb/database.ts'
 import { defaultDatabase } from '../mmdb/default-database.ts'
 import { type Place, readPlace } from '../places/place.ts'
 
@@ -79,6 +79,6 @@ function readProblem(error: unknown): string {
     case 'EACCES':
       return 'not readable; give read permission to the user that windrose runs as'
     default:
-      return oneLine(error)
+      return firstLineOfError(error)
   }
 }

@@ -1,14 +1,14 @@
 import { BinaryTrie } from '@windrose/ip'
-import { nameAreas } from '../areas/named-areas.ts'
+import { areasNamedBy } from '../areas/named-areas.ts'
 import { type Coordinates, greatCircleKm } from '../distance/great-circle.ts'
 import { composeFromTrie } from '../mmdb/compose-mmdb.ts'
 import { MmdbData, type MmdbRecord } from '../mmdb/data.ts'
 import type { Database } from '../mmdb/database.ts'
-import { onceForEachRecord } from '../mmdb/record-numbers.ts'
+import { memoizeRecords } from '../mmdb/record-numbers.ts'
 import { CELL_KM, CELLS_SUFFIX, STATES_COUNTRY, STATES_SUFFIX } from '../mmdb/schema.ts'
 import { SHARED_HEIGHT_MAX, walkSearchTree } from '../mmdb/walk-search-tree.ts'
-import { fillGaps, halfOf } from '../overlay.ts'
-import { findName, gazetteer } from '../places/gazetteer.ts'
+import { halfOf, mergeTries } from '../overlay.ts'
+import { findInGazetteer, gazetteer } from '../places/gazetteer.ts'
 import { PlaceTable } from '../places/place-table.ts'
 import type { Region } from '../places/region-table.ts'
 
@@ -21,7 +21,7 @@ import type { Region } from '../places/region-table.ts'
  */
 export function reduceDatabases(databases: readonly Database[], sourceType: string): Uint8Array {
   const places = new PlaceTable(
-    nameAreas(stateNames().map((name) => ({ kind: 'subdivision', country: STATES_COUNTRY, name }))),
+    areasNamedBy(stateNames().map((name) => ({ kind: 'subdivision', country: STATES_COUNTRY, name }))),
   )
   const cells = new Cells()
   const walked = new BinaryTrie(1 << 20)
@@ -30,13 +30,13 @@ export function reduceDatabases(databases: readonly Database[], sourceType: stri
   let ipv6 = 0
   for (const database of databases) {
     const placeOf = places.reader(database)
-    const cellOf = onceForEachRecord((record) => {
+    const cellOf = memoizeRecords((record) => {
       const place = placeOf(record)
       return place === 0 ? 0 : cells.add(places.regions[places.region(place)]!, places.coordinates(place))
     })
     const roots = walkSearchTree(database, cellOf, walked)
-    ipv4 = fillGaps(walked, ipv4, roots.ipv4, rank)
-    ipv6 = fillGaps(walked, ipv6, roots.ipv6, rank)
+    ipv4 = mergeTries(walked, ipv4, roots.ipv4, rank)
+    ipv6 = mergeTries(walked, ipv6, roots.ipv6, rank)
   }
   // Clients have addresses in 2000::/3 (RFC 4291 section 2.4). The IPv4 tree goes below ::/96.
   const global = halfOf(walked, halfOf(walked, halfOf(walked, ipv6, 0), 0), 1)
@@ -67,15 +67,15 @@ function copyShared(from: BinaryTrie, root: number, leaves: Int32Array, to: Bina
   const heightOf = (reference: number): number => (reference < 0 ? heights[~reference]! : 0)
   const copy = (reference: number): number => {
     if (reference >= 0) return leaves[reference]!
-    const zero = copy(from.half(reference, 0))
-    const one = copy(from.half(reference, 1))
-    let slot = (Math.imul(Math.imul(zero, 0x9e3779b1) ^ one, 0x85ebca6b) >>> 0) % known.length
+    const zeroBranch = copy(from.half(reference, 0))
+    const oneBranch = copy(from.half(reference, 1))
+    let slot = (Math.imul(Math.imul(zeroBranch, 0x9e3779b1) ^ oneBranch, 0x85ebca6b) >>> 0) % known.length
     for (; known[slot] !== 0; slot = (slot + 1) % known.length) {
-      if (to.half(known[slot]!, 0) === zero && to.half(known[slot]!, 1) === one) return known[slot]!
+      if (to.half(known[slot]!, 0) === zeroBranch && to.half(known[slot]!, 1) === oneBranch) return known[slot]!
     }
-    const joined = to.join(zero, one)
+    const joined = to.join(zeroBranch, oneBranch)
     if (joined >= 0) return joined
-    heights[~joined] = 1 + Math.max(heightOf(zero), heightOf(one))
+    heights[~joined] = 1 + Math.max(heightOf(zeroBranch), heightOf(oneBranch))
     if (heightOf(joined) <= SHARED_HEIGHT_MAX) known[slot] = joined
     return joined
   }
@@ -108,7 +108,7 @@ function mainCell(shares: ReadonlyMap<number, number>, cells: Cells): number {
   for (const partOf of [(cell: number) => cells.at(cell).country, (cell: number) => cells.at(cell).state, String]) {
     const sums = new Map<string, number>()
     for (const cell of left) sums.set(partOf(cell), (sums.get(partOf(cell)) ?? 0) + shares.get(cell)!)
-    const [largest] = sums.entries().reduce((best, one) => (one[1] > best[1] ? one : best))
+    const [largest] = sums.entries().reduce((best, entry) => (entry[1] > best[1] ? entry : best))
     left = left.filter((cell) => partOf(cell) === largest)
   }
   return left[0]!
@@ -138,7 +138,7 @@ class Cells {
 
   /** Counts a record, and returns the number of its cell. */
   add({ country, subdivisions: [name] }: Region, { latitude, longitude }: Coordinates): number {
-    const state = name === undefined ? '' : findName(country, name, '').regionCode!
+    const state = name === undefined ? '' : findInGazetteer(country, name, '').regionCode!
     const row = Math.floor(latitude / CELL_DEGREES)
     const narrowing = Math.cos(((row + 0.5) * CELL_DEGREES * Math.PI) / 180)
     const key = `${country} ${state} ${row} ${Math.floor((longitude * narrowing) / CELL_DEGREES)}`
@@ -166,7 +166,7 @@ class Cells {
   records(): MmdbRecord[] {
     return this.#list.map((cell) => {
       const { country, state } = cell
-      const names = state === '' ? {} : { region_code: state, region: findName(country, state, '').regionName! }
+      const names = state === '' ? {} : { region_code: state, region: findInGazetteer(country, state, '').regionName! }
       return { country_code: country, ...names, ...pointOf(cell) }
     })
   }

@@ -8,7 +8,7 @@
 type Point = readonly [latitude: number, longitude: number]
 
 /** Hubs by region. Inside a region there are so many lines that the great circle counts. */
-export const REGIONS: readonly Readonly<Record<string, Point>>[] = [
+export const HUB_REGIONS: readonly Readonly<Record<string, Point>>[] = [
   {
     'New York': [41, -74],
     Miami: [26, -80],

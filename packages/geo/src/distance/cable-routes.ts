@@ -1,8 +1,8 @@
-import { CABLES, REGIONS, SPURS } from './cable-map.ts'
+import { CABLES, HUB_REGIONS, SPURS } from './cable-map.ts'
 import { arcKm, type UnitVector, unitVector } from './great-circle.ts'
 
 /** A point on the earth, with the hubs through which packets leave its region: that of its nearest hub. */
-export interface Access {
+export interface AccessPoint {
   readonly at: UnitVector
   readonly region: number
   readonly gates: readonly { readonly hub: number; readonly km: number }[]
@@ -15,21 +15,21 @@ export interface CableRoute {
   readonly via: readonly string[]
 }
 
-const HUBS = REGIONS.flatMap((hubs, region) =>
+const HUBS = HUB_REGIONS.flatMap((hubs, region) =>
   Object.entries(hubs).map(([name, [latitude, longitude]]) => ({
     name,
     region,
     at: unitVector({ latitude, longitude }),
   })),
 )
-const HUBS_OF = REGIONS.map((_, region) =>
+const HUBS_OF = HUB_REGIONS.map((_, region) =>
   HUBS.keys()
     .filter((hub) => HUBS[hub]!.region === region)
     .toArray(),
 )
 
 /** A point with the hubs of its region, which is that of the nearest hub. */
-export function accessOf(at: UnitVector): Access {
+export function toAccessPoint(at: UnitVector): AccessPoint {
   let region = 0
   let best = Number.NEGATIVE_INFINITY
   // This runs for every place of a City database: the scalar product orders like the distance, and is cheaper.
@@ -44,14 +44,14 @@ export function accessOf(at: UnitVector): Access {
 
 /** The ways from anywhere to one point, along cables. The great circle from Seoul to Amsterdam crosses Siberia; packets do not. */
 export class CableRoutes {
-  readonly #to: Access
+  readonly #to: AccessPoint
   /** By hub: the length of its shortest way, and the next hub on it; -1 for the last one. */
   readonly #km: number[] = HUBS.map(() => Number.POSITIVE_INFINITY)
   readonly #next: number[] = HUBS.map(() => -1)
 
   /** Dijkstra's algorithm, from the destination. */
   constructor(to: UnitVector) {
-    this.#to = accessOf(to)
+    this.#to = toAccessPoint(to)
     for (const { hub, km } of this.#to.gates) this.#km[hub] = km
     const open = new Set(HUBS.keys())
     while (open.size > 0) {
@@ -67,14 +67,14 @@ export class CableRoutes {
     }
   }
 
-  km(from: Access): number {
+  km(from: AccessPoint): number {
     if (from.region === this.#to.region) return arcKm(from.at, this.#to.at)
     let least = Number.POSITIVE_INFINITY
     for (const { hub, km } of from.gates) least = Math.min(least, km + this.#km[hub]!)
     return least
   }
 
-  route(from: Access): CableRoute {
+  route(from: AccessPoint): CableRoute {
     const km = this.km(from)
     const via: string[] = []
     const first =
@@ -89,8 +89,8 @@ function isIsland(hub: number): boolean {
 }
 
 function areJoined(a: number, b: number): boolean {
-  const one = HUBS[a]!
+  const hub = HUBS[a]!
   const other = HUBS[b]!
   const leads = (from: string, to: string): boolean => (CABLES[from] ?? SPURS[from])?.includes(to) === true
-  return one.region === other.region || leads(one.name, other.name) || leads(other.name, one.name)
+  return hub.region === other.region || leads(hub.name, other.name) || leads(other.name, hub.name)
 }

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { orderOf } from '../testing/areas.ts'
-import { CABLES, REGIONS, SPURS } from './cable-map.ts'
+import { CABLES, HUB_REGIONS, SPURS } from './cable-map.ts'
 import { Distances } from './distances.ts'
 import { greatCircleKm } from './great-circle.ts'
 import { ViewOrder } from './view-order.ts'
@@ -31,7 +31,7 @@ test('a way begins or ends on islands, but does not lead through them', () => {
 })
 
 test('every cable joins two hubs', () => {
-  const hubs = REGIONS.flatMap(Object.keys)
+  const hubs = HUB_REGIONS.flatMap(Object.keys)
   const ends = [CABLES, SPURS].flatMap((cables) => Object.entries(cables).flat(2))
   expect(ends.filter((name) => !hubs.includes(name))).toEqual([])
 })

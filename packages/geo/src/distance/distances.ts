@@ -1,4 +1,4 @@
-import { accessOf, type CableRoute, CableRoutes } from './cable-routes.ts'
+import { type CableRoute, CableRoutes, toAccessPoint } from './cable-routes.ts'
 import { arcKm, type Coordinates, type UnitVector, unitVector } from './great-circle.ts'
 
 /** Measures how far clients are from some points, along cables or along great circles. */
@@ -14,14 +14,16 @@ export class Distances {
   /** Kilometres to each point, written `into` an array that the caller may use again. */
   km(client: Coordinates, into: Float64Array = new Float64Array(this.#points.length)): Float64Array {
     const at = unitVector(client)
-    const access = this.#cables && accessOf(at)
+    const access = this.#cables && toAccessPoint(at)
     for (let i = 0; i < into.length; i++) into[i] = access ? this.#cables![i]!.km(access) : arcKm(at, this.#points[i]!)
     return into
   }
 
   routes(client: Coordinates): readonly CableRoute[] {
     const at = unitVector(client)
-    return this.#points.map((point, i) => this.#cables?.[i]?.route(accessOf(at)) ?? { km: arcKm(at, point), via: [] })
+    return this.#points.map(
+      (point, i) => this.#cables?.[i]?.route(toAccessPoint(at)) ?? { km: arcKm(at, point), via: [] },
+    )
   }
 }
 

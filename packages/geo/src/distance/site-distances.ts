@@ -34,17 +34,17 @@ export class SiteDistances {
 
   constructor(maps: readonly MeasuredSites[]) {
     const all = maps.flatMap(({ sites, isAlongCables = false }) => sites.map((site) => ({ site, isAlongCables })))
-    const distinct = new Map(all.map((one) => [keyOf(one.site, one.isAlongCables), one]))
+    const distinct = new Map(all.map((column) => [columnKey(column.site, column.isAlongCables), column]))
     const listed = [...distinct.values()].sort((a, b) => a.site.index - b.site.index)
     this.sites = listed.map(({ site }) => site.index)
-    this.#columns = new Map(listed.map(({ site, isAlongCables }, column) => [keyOf(site, isAlongCables), column]))
+    this.#columns = new Map(listed.map(({ site, isAlongCables }, column) => [columnKey(site, isAlongCables), column]))
     this.#factors = listed.map(({ site }) => biasFactor(site.bias))
     this.#measures = [false, true].flatMap((isAlongCables) => {
       const columns = listed
         .keys()
         .filter((column) => listed[column]!.isAlongCables === isAlongCables)
         .toArray()
-      const keys = columns.map((column) => keyOf({ ...listed[column]!.site, bias: 0 }, isAlongCables))
+      const keys = columns.map((column) => columnKey({ ...listed[column]!.site, bias: 0 }, isAlongCables))
       const sites = new Map(keys.map((key, i) => [key, listed[columns[i]!]!.site]))
       const distinct = [...sites.keys()]
       const points = keys.map((key) => distinct.indexOf(key))
@@ -55,7 +55,7 @@ export class SiteDistances {
   }
 
   columnOf(site: PlacedSite, isAlongCables = false): number {
-    return this.#columns.get(keyOf(site, isAlongCables))!
+    return this.#columns.get(columnKey(site, isAlongCables))!
   }
 
   /** By column: the kilometres from a point, with the bias applied. */
@@ -69,7 +69,7 @@ export class SiteDistances {
   }
 }
 
-function keyOf({ index, latitude, longitude, bias }: PlacedSite, isAlongCables: boolean): string {
+function columnKey({ index, latitude, longitude, bias }: PlacedSite, isAlongCables: boolean): string {
   return `${index} ${latitude} ${longitude} ${bias} ${isAlongCables}`
 }
 

@@ -74,8 +74,8 @@ describe('the sites of a client', () => {
     )
     await fc.assert(
       fc.property(sites, fc.integer({ min: 1, max: 5 }), (drawn, preferred) => {
-        const placed = drawn.map((one, index) => ({ ...one, index }))
-        const far = (one: PlacedSite) => greatCircleKm(PERTH, one) * biasFactor(one.bias)
+        const placed = drawn.map((site, index) => ({ ...site, index }))
+        const far = (site: PlacedSite) => greatCircleKm(PERTH, site) * biasFactor(site.bias)
         const sorted = [...placed].sort((a, b) => far(a) - far(b) || a.index - b.index).map(({ index }) => index)
         expect(orderOf(placed, preferred).nearest(PERTH)).toEqual(sorted.slice(0, preferred))
       }),
@@ -102,7 +102,7 @@ describe('of several groups', () => {
       fc.property(fc.array(group, { maxLength: 3 }), fc.integer({ min: 1, max: 3 }), (groups, preferred) => {
         const listed = orderOf(all, preferred, groups).nearest(PERTH)
         const order = orderOf(all, 5).nearest(PERTH)
-        const wanted = groups.flatMap((one) => order.filter((index) => one.includes(index)).slice(0, preferred))
+        const wanted = groups.flatMap((group) => order.filter((index) => group.includes(index)).slice(0, preferred))
         expect(listed).toEqual(order.filter((index) => wanted.includes(index)))
       }),
     )

@@ -3,7 +3,7 @@ import { composeMmdb, type MmdbContent } from '../mmdb/compose-mmdb.ts'
 import type { MmdbRecord } from '../mmdb/data.ts'
 import type { Place } from '../places/place.ts'
 import type { NetworkRow, TableProblem } from './network-table.ts'
-import { type PlacedRow, placeRow, quote } from './place-row.ts'
+import { type PlacedRow, placeRow, quoteCell } from './place-row.ts'
 
 /** The rows of a geofeed that have a place, and what is wrong with the rows. */
 export interface PlacedRows {
@@ -18,21 +18,24 @@ export function placeRows(rows: readonly NetworkRow[], lookUp: (address: Address
   const lines = new Map<string, number>()
   for (const row of rows) {
     const { line } = row
-    const one = placeRow(row, lookUp)
-    if (one === undefined) continue
-    if ('problem' in one) {
-      problems.push({ line, problem: `${one.problem}; the line is skipped` })
+    const result = placeRow(row, lookUp)
+    if (result === undefined) continue
+    if ('problem' in result) {
+      problems.push({ line, problem: `${result.problem}; the line is skipped` })
       continue
     }
-    const text = formatPrefix(one.prefix)
+    const text = formatPrefix(result.prefix)
     if (lines.has(text)) {
       problems.push({ line, problem: `${text} is already in line ${lines.get(text)}; the line is skipped` })
       continue
     }
     lines.set(text, line)
-    placed.push({ ...one, line })
-    if (one.unknownName === undefined) continue
-    problems.push({ line, problem: `no point is known for ${quote(one.unknownName)}; it is placed by its country` })
+    placed.push({ ...result, line })
+    if (result.unknownName === undefined) continue
+    problems.push({
+      line,
+      problem: `no point is known for ${quoteCell(result.unknownName)}; it is placed by its country`,
+    })
   }
   return { placed, problems }
 }

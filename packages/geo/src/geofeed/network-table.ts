@@ -2,9 +2,9 @@ import { readAddress, readPrefix } from '@windrose/ip'
 import { decodeText } from '@windrose/system'
 import { findUndecoded, isFillerLine, readCellNumber } from '@windrose/text'
 import { parse } from 'csv-parse/sync'
-import { plainName } from '../places/gazetteer.ts'
+import { plainPlaceName } from '../places/gazetteer.ts'
 
-/** The names that a column may have in a header, best first, as `plainName` writes them. */
+/** The names that a column may have in a header, best first, as `plainPlaceName` writes them. */
 const HEADINGS = {
   prefix: ['prefix', 'ipprefix', 'cidr', 'subnet', 'network', 'networkaddress', 'address', 'ipaddress', 'ip', 'range'],
   mask: ['mask', 'netmask', 'subnetmask', 'prefixlength', 'length', 'bits', 'cidr'],
@@ -100,13 +100,13 @@ export function withoutTableComments(text: string, areSites: SiteTest): string |
 }
 
 /** Whether the table is a geofeed. Only there may a comment follow the data (RFC 8805 section 2.1). */
-function isGeofeed({ hasHeader, columns }: Start): boolean {
+function isGeofeed({ hasHeader, columns }: TableStart): boolean {
   return !hasHeader && columns.sites === undefined
 }
 
 type Columns = Partial<Record<Column, number>>
 
-interface Start {
+interface TableStart {
   readonly delimiter: string
   readonly columns: Columns
   /** The lines before the first network: titles, comments and the header. */
@@ -117,7 +117,7 @@ interface Start {
 /** How far into the file the header or the first network may begin, in octets. */
 const HEAD_OCTETS = 1 << 16
 
-function findStart(head: string, areSites: SiteTest): Start | undefined {
+function findStart(head: string, areSites: SiteTest): TableStart | undefined {
   if (head.includes('\0')) return undefined
   const lines = head.split('\n')
   for (const [index, line] of lines.entries()) {
@@ -145,12 +145,14 @@ const SITE_LIST: Columns = { prefix: 0, sites: 1, comment: 2 }
 
 /** The columns of a header; undefined if the cells are not one. */
 function columnsOf(cells: readonly string[]): Columns | undefined {
-  const names = cells.map(plainName)
+  const names = cells.map(plainPlaceName)
   // Beside "network", a column "cidr" has the length.
   const isSplit = names.includes('cidr') && names.some((name) => ['network', 'address'].includes(name))
   const columns: Columns = {}
   for (const [column, headings] of Object.entries(HEADINGS) as [Column, readonly string[]][]) {
-    const name = headings.find((one) => names.includes(one) && (one !== 'cidr' || isSplit === (column === 'mask')))
+    const name = headings.find(
+      (heading) => names.includes(heading) && (heading !== 'cidr' || isSplit === (column === 'mask')),
+    )
     if (name !== undefined) columns[column] = names.indexOf(name)
   }
   return columns.prefix !== undefined && cells.filter((cell) => cell !== '').length > 1 ? columns : undefined

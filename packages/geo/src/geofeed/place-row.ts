@@ -1,7 +1,7 @@
 import { type Address, type Prefix, readPrefix } from '@windrose/ip'
 import { countryCodes, countryCoordinates } from '../countries/country-coordinates.ts'
 import type { Coordinates } from '../distance/great-circle.ts'
-import { findName, plainName } from '../places/gazetteer.ts'
+import { findInGazetteer, plainPlaceName } from '../places/gazetteer.ts'
 import { isPlaced, type Place } from '../places/place.ts'
 import type { NetworkRow, TableProblem } from './network-table.ts'
 
@@ -29,26 +29,26 @@ export function placeRow(
 ): PlacedRow | TableProblem | undefined {
   const refuse = (problem: string): TableProblem => ({ line: row.line, problem })
   const prefix = readPrefix(row.prefix)?.prefix
-  if (prefix === undefined) return refuse(`invalid prefix ${quote(row.prefix)}: expected one such as 192.0.2.0/24`)
+  if (prefix === undefined) return refuse(`invalid prefix ${quoteCell(row.prefix)}: expected one such as 192.0.2.0/24`)
   const [, ofRegion, code = row.region] = /^([A-Z]{2})-(\w{1,3})$/.exec(row.region.toUpperCase()) ?? []
   const written = row.country || (ofRegion ?? '')
   const hasPoint = row.latitude !== '' || row.longitude !== ''
   if ((written === '' || written.toUpperCase() === 'ZZ') && !hasPoint) return undefined
   const country = written === '' ? '' : readCountry(written)
-  if (country === undefined) return refuse(`invalid country ${quote(written)}: expected a code such as DE`)
+  if (country === undefined) return refuse(`invalid country ${quoteCell(written)}: expected a code such as DE`)
   if (ofRegion !== undefined && ofRegion !== country) return refuse(`the region ${row.region} is not in ${country}`)
   const own = { latitude: readDegrees(row.latitude), longitude: readDegrees(row.longitude) }
   if (hasPoint && !isPlaced(own.latitude, own.longitude)) {
     return refuse(
-      `invalid coordinates ${quote(`${row.latitude} ${row.longitude}`)}: expected degrees, such as 50.1 and 8.7`,
+      `invalid coordinates ${quoteCell(`${row.latitude} ${row.longitude}`)}: expected degrees, such as 50.1 and 8.7`,
     )
   }
-  const found = findName(country, code, row.city)
+  const found = findInGazetteer(country, code, row.city)
   const named = hasPoint ? own : found.point
   const looked = named === undefined ? lookUp(prefix.address) : undefined
   const known = looked?.country === country ? looked : undefined
   // A row without a region must not take its network out of that region's area, which may be a fence.
-  const region = code === '' && known !== undefined ? findName(country, known.subdivision ?? '', '') : found
+  const region = code === '' && known !== undefined ? findInGazetteer(country, known.subdivision ?? '', '') : found
   return {
     prefix,
     point: named ?? known?.coordinates ?? countryCoordinates(country)!,
@@ -74,12 +74,12 @@ function readCountry(text: string): string | undefined {
     const names = new Intl.DisplayNames('en', { type: 'region' })
     // A withdrawn code has the name of its successor.
     const current = countryCodes().filter((code) => new Intl.Locale('und', { region: code }).region === code)
-    codesByName = new Map(current.map((code) => [plainName(names.of(code)!), code]))
+    codesByName = new Map(current.map((code) => [plainPlaceName(names.of(code)!), code]))
   }
-  return codesByName.get(plainName(text))
+  return codesByName.get(plainPlaceName(text))
 }
 
 /** Quotes a cell for a message: short, and without control characters. */
-export function quote(cell: string): string {
+export function quoteCell(cell: string): string {
   return JSON.stringify(cell.slice(0, 60))
 }

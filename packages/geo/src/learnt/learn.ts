@@ -15,7 +15,7 @@ interface Network {
 }
 
 /** What was learnt from the samples: the rows of the map, and how well it does. */
-export interface Lesson {
+export interface LearningResult {
   readonly rows: readonly LearntRow[]
   readonly networks: number
   /** A cross-validation: how a map learnt from four fifths of the networks does for the other fifth. */
@@ -69,13 +69,13 @@ export class Learner {
     return undefined
   }
 
-  learn(): Lesson {
+  learn(): LearningResult {
     const all = [...this.#networks].flatMap(([key, network]) =>
       network === undefined ? [] : [{ ...network, isKeptBack: isKeptBack(key) }],
     )
-    const groups = groupRows(this.#rowsOf(all.filter((one) => !one.isKeptBack)), this.#sites)
+    const groups = groupRows(this.#rowsOf(all.filter((network) => !network.isKeptBack)), this.#sites)
     const positions = [...this.#sites.keys()]
-    const tried = all.filter((one) => one.isKeptBack)
+    const tried = all.filter((network) => network.isKeptBack)
     const gains = tried.flatMap(({ groups: names, km, samples }) => {
       const learnt = names.flatMap((name) => groups.get(name) ?? [])
       const order = sortByDistance([...positions], km)

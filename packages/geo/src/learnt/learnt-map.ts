@@ -27,7 +27,11 @@ export const LEARNT_LIFE_MS: number = 14 * 86_400_000
 export const LEARNT_ROWS_MAX = 500_000
 
 /** The groups of a client, the widest first. */
-export function groupsOf(address: Address, asn: number | undefined, country: string | undefined): readonly string[] {
+export function clientGroups(
+  address: Address,
+  asn: number | undefined,
+  country: string | undefined,
+): readonly string[] {
   const length = address.length === 4 ? 20 : 40
   const prefix = formatPrefix({ address: maskAddress(address, length), length })
   return asn === undefined || !country ? [prefix] : [providerGroup(asn, country), prefix]
@@ -39,7 +43,7 @@ export function providerGroup(asn: number, country: string): string {
 }
 
 /** The AS number in the name of a group; undefined for a group that is a prefix. */
-export function asnOf(group: string): number | undefined {
+export function asnOfGroup(group: string): number | undefined {
   const [, asn] = /^AS(\d{1,10})\/[A-Z]{2}$/.exec(group) ?? []
   return asn === undefined ? undefined : Number(asn)
 }
@@ -87,7 +91,9 @@ export function readLearnt(
 
 function isGroup(text: string): boolean {
   const prefix = readPrefix(text)?.prefix
-  return asnOf(text) !== undefined || (prefix !== undefined && groupsOf(prefix.address, undefined, '')[0] === text)
+  return (
+    asnOfGroup(text) !== undefined || (prefix !== undefined && clientGroups(prefix.address, undefined, '')[0] === text)
+  )
 }
 
 const TITLE = '# windrose learnt map, format 1, made at '

@@ -1,7 +1,7 @@
 import type { Address } from '@windrose/ip'
 import type { Coordinates } from '../distance/great-circle.ts'
 import type { Located } from '../places/locate.ts'
-import { groupsOf } from './learnt-map.ts'
+import { clientGroups } from './learnt-map.ts'
 
 /** Where a client is, and the groups of a learnt map that it belongs to. */
 export interface PlacedClient {
@@ -12,7 +12,7 @@ export interface PlacedClient {
 
 /** Where a client is and which groups it belongs to, as client maps see it. Undefined if no database places it. */
 export function placeClient(address: Address, located: readonly Located[]): PlacedClient | undefined {
-  const place = located.find((one) => one.place.coordinates !== undefined)?.place
-  const asn = located.find((one) => one.place.asn !== undefined)?.place.asn
-  return place && { at: place.coordinates!, groups: groupsOf(address, asn, place.country) }
+  const place = located.find((found) => found.place.coordinates !== undefined)?.place
+  const asn = located.find((found) => found.place.asn !== undefined)?.place.asn
+  return place && { at: place.coordinates!, groups: clientGroups(address, asn, place.country) }
 }

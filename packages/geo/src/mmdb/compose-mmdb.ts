@@ -91,19 +91,19 @@ function composeTree(trie: BinaryTrie, references: readonly number[], recordSize
   const tree = new Uint8Array((count * recordSize) / 4)
   for (const [number, reference] of references.entries()) {
     const zero = recordOf(reference < 0 ? trie.half(reference, 0) : reference)
-    const one = recordOf(reference < 0 ? trie.half(reference, 1) : reference)
-    writeNode(tree.subarray((number * recordSize) / 4), recordSize, zero, one)
+    const oneBranch = recordOf(reference < 0 ? trie.half(reference, 1) : reference)
+    writeNode(tree.subarray((number * recordSize) / 4), recordSize, zero, oneBranch)
   }
   return tree
 }
 
-function writeNode(octets: Uint8Array, recordSize: 24 | 28 | 32, zero: number, one: number): void {
+function writeNode(octets: Uint8Array, recordSize: 24 | 28 | 32, zeroBranch: number, oneBranch: number): void {
   const low = recordSize === 32 ? 4 : 3
   for (let i = 0; i < low; i++) {
-    octets[i] = zero >>> ((low - 1 - i) * 8)
-    octets[recordSize / 4 - low + i] = one >>> ((low - 1 - i) * 8)
+    octets[i] = zeroBranch >>> ((low - 1 - i) * 8)
+    octets[recordSize / 4 - low + i] = oneBranch >>> ((low - 1 - i) * 8)
   }
-  if (recordSize === 28) octets[3] = ((zero >>> 24) << 4) | (one >>> 24)
+  if (recordSize === 28) octets[3] = ((zeroBranch >>> 24) << 4) | (oneBranch >>> 24)
 }
 
 function composeMetadata(content: Header, nodeCount: number): Uint8Array {

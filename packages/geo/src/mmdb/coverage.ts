@@ -1,5 +1,5 @@
 import type { Database } from './database.ts'
-import { ipv4Start, readRecord, type SearchTree } from './search-tree.ts'
+import { ipv4Start, readTreeRecord, type SearchTree } from './search-tree.ts'
 
 /** The address families for which no database can locate clients. */
 export function missingFamilies(databases: readonly Database[]): ('ipv4' | 'ipv6')[] {
@@ -18,6 +18,6 @@ function coversIpv4(tree: SearchTree): boolean {
 function coversIpv6(tree: SearchTree): boolean {
   if (tree.ipVersion === 4) return false
   let record = 0
-  for (const bit of [0, 0, 1]) if (record < tree.nodeCount) record = readRecord(tree, record, bit)
+  for (const bit of [0, 0, 1]) if (record < tree.nodeCount) record = readTreeRecord(tree, record, bit)
   return record !== tree.nodeCount
 }

@@ -2,7 +2,7 @@ import { formatAddress } from '@windrose/ip'
 import type { NetworkRow, TableProblem } from '../geofeed/network-table.ts'
 import { type Metadata, MmdbReader } from './maxmind-reader.ts'
 import { recogniseSchema, type Schema } from './schema.ts'
-import { dataStart, ipv4Start, METADATA_MARKER, readRecord, type SearchTree } from './search-tree.ts'
+import { dataStart, ipv4Start, METADATA_MARKER, readTreeRecord, type SearchTree } from './search-tree.ts'
 
 /** An MMDB file or a geofeed that was read into memory and found usable. */
 export interface Database {
@@ -42,7 +42,7 @@ export function openDatabaseOctets(
   try {
     reader = new MmdbReader(octets)
   } catch (error) {
-    return refuse(`the metadata is damaged (${oneLine(error)}); download the file again`)
+    return refuse(`the metadata is damaged (${firstLineOfError(error)}); download the file again`)
   }
   const { metadata } = reader
   const tree: SearchTree = {
@@ -64,7 +64,7 @@ export function openDatabaseOctets(
     const schema = recogniseSchema(metadata.databaseType, records ?? sampleRecords(tree, reader, SAMPLES))
     return 'problem' in schema ? refuse(schema.problem) : { path, tree, schema, metadata, reader }
   } catch (error) {
-    return refuse(`the data is damaged (${oneLine(error)}); download the file again`)
+    return refuse(`the data is damaged (${firstLineOfError(error)}); download the file again`)
   }
 }
 
@@ -75,7 +75,7 @@ function hasSeparator(tree: SearchTree): boolean {
 }
 
 /** The first line of an error's message. */
-export function oneLine(error: unknown): string {
+export function firstLineOfError(error: unknown): string {
   return (error instanceof Error ? error.message : String(error)).split('\n')[0]!
 }
 
@@ -106,8 +106,8 @@ function descend(tree: SearchTree, ofIpv4: boolean, seed: number): Uint8Array | 
     state ^= state >>> 17
     state ^= state << 5
     let bit = state & 1
-    if (readRecord(tree, record, bit) === tree.nodeCount) bit ^= 1
-    record = readRecord(tree, record, bit)
+    if (readTreeRecord(tree, record, bit) === tree.nodeCount) bit ^= 1
+    record = readTreeRecord(tree, record, bit)
     address[depth >> 3] = address[depth >> 3]! | (bit << (7 - (depth & 7)))
   }
   return record > tree.nodeCount ? address : undefined

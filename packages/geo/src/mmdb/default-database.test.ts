@@ -1,8 +1,8 @@
 import { readAddress } from '@windrose/ip'
-import { nameAreas } from '../areas/named-areas.ts'
+import { areasNamedBy } from '../areas/named-areas.ts'
 import { openDatabase } from '../databases/open-database.ts'
 import { greatCircleKm } from '../distance/great-circle.ts'
-import { knownNames } from '../places/known-names.ts'
+import { readKnownNames } from '../places/known-names.ts'
 import { locate } from '../places/locate.ts'
 import type { Database } from './database.ts'
 import { defaultDatabase } from './default-database.ts'
@@ -28,8 +28,8 @@ test.each([
 })
 
 test('the included database knows the 50 states and the District of Columbia by code and name, and no other subdivision', () => {
-  const named = nameAreas(['US', 'CA', 'DE'].map((country) => ({ kind: 'subdivision', country, name: 'any' })))
-  const { subdivisions } = knownNames([included], named)
+  const named = areasNamedBy(['US', 'CA', 'DE'].map((country) => ({ kind: 'subdivision', country, name: 'any' })))
+  const { subdivisions } = readKnownNames([included], named)
   expect([...subdivisions.values()].map(({ size }) => size)).toEqual([2 * 51, 0, 0])
   expect(placeOf('171.64.0.1').subdivisionNames).toEqual(['CA', 'California'])
 })

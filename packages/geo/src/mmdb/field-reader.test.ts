@@ -9,7 +9,7 @@ import { dataStart, type SearchTree } from './search-tree.ts'
 
 /** The fields of a file with the given record, written after other records that it may point into. */
 function open(record: MmdbRecord): { fields: FieldReader; offset: number; decoded: unknown } {
-  const entries = [record].map((one) => ({ prefix: readPrefix('192.0.2.0/24')!.prefix, record: one }))
+  const entries = [record].map((written) => ({ prefix: readPrefix('192.0.2.0/24')!.prefix, record: written }))
   const content = { databaseType: 'x', buildEpoch: 1, ipVersion: 4, recordSize: 24, entries } as const
   const octets = Buffer.from(composeMmdb(content))
   const reader = new MmdbReader(octets)
@@ -45,9 +45,9 @@ test('reading a single field gives what the library decodes there, for any recor
     fc.property(record, fc.array(path, { maxLength: 4 }), (drawn, others) => {
       const { fields, offset, decoded } = open(drawn)
       const paths = [...pathsInto(drawn), ...others]
-      const expected = paths.map((one) => ownFieldAt(decoded, one))
-      expect(paths.map((one) => fields.number(offset, compilePath(one)))).toEqual(expected.map(toNumber))
-      expect(paths.map((one) => fields.string(offset, compilePath(one)))).toEqual(
+      const expected = paths.map((fieldPath) => ownFieldAt(decoded, fieldPath))
+      expect(paths.map((fieldPath) => fields.number(offset, compilePath(fieldPath)))).toEqual(expected.map(toNumber))
+      expect(paths.map((fieldPath) => fields.string(offset, compilePath(fieldPath)))).toEqual(
         expected.map((value) => (typeof value === 'string' ? value : '')),
       )
     }),
@@ -65,11 +65,11 @@ function ownFieldAt(value: unknown, [step, ...rest]: FieldPath): unknown {
 test('reading damaged data ends without a result', async () => {
   const octets = fc.uint8Array({ minLength: 1, maxLength: 64 })
   await fc.assert(
-    fc.property(octets, path, (data, one) => {
+    fc.property(octets, path, (data, fieldPath) => {
       const tree: SearchTree = { octets: data, nodeCount: 0, recordSize: 24, ipVersion: 4 }
       try {
-        new FieldReader(tree).number(0, compilePath(one))
-        new FieldReader(tree).string(0, compilePath(one))
+        new FieldReader(tree).number(0, compilePath(fieldPath))
+        new FieldReader(tree).string(0, compilePath(fieldPath))
       } catch (error) {
         expect(error).toBeInstanceOf(RangeError)
       }

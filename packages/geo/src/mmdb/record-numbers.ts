@@ -47,7 +47,7 @@ export class RecordNumbers {
 }
 
 /** Caches `read`, so that it is called once for each distinct record. */
-export function onceForEachRecord(read: (record: number) => number): (record: number) => number {
+export function memoizeRecords(read: (record: number) => number): (record: number) => number {
   const numbers = new RecordNumbers()
   return (record) => {
     const known = numbers.get(record)

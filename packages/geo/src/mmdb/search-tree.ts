@@ -19,7 +19,7 @@ export const METADATA_MARKER: Buffer = Buffer.from('\xab\xcd\xefMaxMind.com', 'l
 const SEPARATOR_OCTETS = 16
 
 /** The record of a node for bit 0 or 1. */
-export function readRecord(tree: SearchTree, node: number, bit: number): number {
+export function readTreeRecord(tree: SearchTree, node: number, bit: number): number {
   const octets = tree.octets
   if (tree.recordSize === 24) {
     const at = node * 6 + bit * 3
@@ -58,6 +58,6 @@ export function ipv4Start(tree: SearchTree): number {
 /** The record that is reached after so many zero bits, or the leaf on the way to it. */
 export function afterZeros(tree: SearchTree, bits: number): number {
   let record = 0
-  for (let depth = 0; depth < bits && record < tree.nodeCount; depth++) record = readRecord(tree, record, 0)
+  for (let depth = 0; depth < bits && record < tree.nodeCount; depth++) record = readTreeRecord(tree, record, 0)
   return record
 }

@@ -1,6 +1,6 @@
 import type { BinaryTrie, TrieRoots } from '@windrose/ip'
 import type { Database } from './database.ts'
-import { afterZeros, ipv4Start, readRecord, type SearchTree } from './search-tree.ts'
+import { afterZeros, ipv4Start, readTreeRecord, type SearchTree } from './search-tree.ts'
 
 /**
  * The longest prefixes that a client map tells apart. Longer prefixes of a database are merged into these: resolvers do not cache by longer
@@ -76,11 +76,15 @@ class Walk {
     const height = heights[record]!
     if (depth + Math.max(height, 1) > this.#coarsest || height > SHARED_HEIGHT_MAX) throw new Error(DAMAGED)
     if (height > 0) return this.#copies[record]!
-    const zero = readRecord(this.#tree, record, 0)
-    const one = readRecord(this.#tree, record, 1)
-    const copy = this.#trie.join(this.#walkShared(zero, depth + 1, heights), this.#walkShared(one, depth + 1, heights))
+    const zero = readTreeRecord(this.#tree, record, 0)
+    const oneRecord = readTreeRecord(this.#tree, record, 1)
+    const copy = this.#trie.join(
+      this.#walkShared(zero, depth + 1, heights),
+      this.#walkShared(oneRecord, depth + 1, heights),
+    )
     this.#copies[record] = copy
-    heights[record] = 1 + Math.max(zero < heights.length ? heights[zero]! : 0, one < heights.length ? heights[one]! : 0)
+    heights[record] =
+      1 + Math.max(zero < heights.length ? heights[zero]! : 0, oneRecord < heights.length ? heights[oneRecord]! : 0)
     return copy
   }
 
@@ -88,8 +92,8 @@ class Walk {
     if (record >= this.#tree.nodeCount || record === this.#alias) return this.#leaf(record)
     if (depth === this.#coarsest) return this.#coarsen(record)
     this.#visit(depth)
-    const zero = this.#walk(readRecord(this.#tree, record, 0), depth + 1)
-    return this.#trie.join(zero, this.#walk(readRecord(this.#tree, record, 1), depth + 1))
+    const zero = this.#walk(readTreeRecord(this.#tree, record, 0), depth + 1)
+    return this.#trie.join(zero, this.#walk(readTreeRecord(this.#tree, record, 1), depth + 1))
   }
 
   #leaf(record: number): number {
@@ -109,8 +113,8 @@ class Walk {
       return
     }
     this.#visit(depth)
-    this.#measure(readRecord(this.#tree, record, 0), depth + 1, share / 2)
-    this.#measure(readRecord(this.#tree, record, 1), depth + 1, share / 2)
+    this.#measure(readTreeRecord(this.#tree, record, 0), depth + 1, share / 2)
+    this.#measure(readTreeRecord(this.#tree, record, 1), depth + 1, share / 2)
   }
 
   #visit(depth: number): void {

@@ -1,7 +1,7 @@
 import type { Database } from '../mmdb/database.ts'
 import { compilePath, FieldReader } from '../mmdb/field-reader.ts'
-import { dataOffset, readRecord } from '../mmdb/search-tree.ts'
-import { type CountryNames, type Gazetteer, type NamedPoint, plainName } from './gazetteer.ts'
+import { dataOffset, readTreeRecord } from '../mmdb/search-tree.ts'
+import { type CountryNames, type Gazetteer, type NamedPoint, plainPlaceName } from './gazetteer.ts'
 
 /** An entry of ISO 3166-2. */
 export interface Subdivision {
@@ -27,7 +27,7 @@ export function composeGazetteer(databases: readonly Database[], subdivisions: r
     const fields = new FieldReader(tree)
     const counts = new Map<number, number>()
     for (let half = 0; half < tree.nodeCount * 2; half++) {
-      const record = readRecord(tree, half >> 1, half & 1)
+      const record = readTreeRecord(tree, half >> 1, half & 1)
       if (record > tree.nodeCount) counts.set(record, (counts.get(record) ?? 0) + 1)
     }
     for (const [record, count] of counts) {
@@ -49,7 +49,7 @@ export function composeGazetteer(databases: readonly Database[], subdivisions: r
       const city = district.replace(/ \(.*/, '')
       add(regions, `${country} 1 ${regionKey(first)}`, first)
       add(regions, `${country} 2 ${regionKey(second)}`, second)
-      add(cities, `${country} ${first} ${plainName(city)}`, city)
+      add(cities, `${country} ${first} ${plainPlaceName(city)}`, city)
     }
   }
   const gazetteer: Gazetteer = {}
@@ -87,7 +87,7 @@ interface Sum {
 
 /** A key for matching the names of regions. Sources differ in whether a name says what kind of region it is. */
 function regionKey(name: string): string {
-  return plainName(name.replace(/\[.*/, '').replace(KINDS, '')).replace(/sk(iy|y|aya)$/, '')
+  return plainPlaceName(name.replace(/\[.*/, '').replace(KINDS, '')).replace(/sk(iy|y|aya)$/, '')
 }
 
 const KINDS =

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs'
 import type { Coordinates } from '../distance/great-circle.ts'
 import { includedFile } from '../mmdb/default-database.ts'
 import { POPULATIONS } from '../population/populations.ts'
-import { gazetteer, namesOfCity, plainName } from './gazetteer.ts'
+import { gazetteer, namesOfCity, plainPlaceName } from './gazetteer.ts'
 
 /** An airport or a city. */
 export interface NamedPlace {
@@ -46,7 +46,7 @@ function findAirport(text: string): NamedPlace | undefined {
   const start = `${CITY_CODES[code] ?? code},`
   const line = readFileSync(includedFile('airports.csv'), 'utf8')
     .split('\n')
-    .find((one) => one.startsWith(start))
+    .find((row) => row.startsWith(start))
   if (line === undefined) return undefined
   const [airport = '', country = '', latitude, longitude, city = ''] = line.split(',')
   return { airport, city: city || airport, country, at: { latitude: Number(latitude), longitude: Number(longitude) } }
@@ -64,7 +64,7 @@ const CITY_CODES: Readonly<Record<string, string>> = Object.fromEntries(
 
 /** The cities with a name. The largest first. The gazetteer only ranks cities within a country, so sizes are estimated by Zipf's law. */
 function citiesCalled(name: string): NamedPlace[] {
-  const wanted = plainName(name)
+  const wanted = plainPlaceName(name)
   const found = Object.entries(gazetteer()).flatMap(([country, { cities }]) =>
     cities.flatMap(([city, latitude, longitude], rank) => {
       if (!namesOfCity(city).includes(wanted)) return []

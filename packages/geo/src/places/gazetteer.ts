@@ -18,7 +18,7 @@ export interface CountryNames {
 export type Gazetteer = Record<string, CountryNames>
 
 /** A name without case, accents, spaces and punctuation: geofeeds write "Sao Paulo" and "São Paulo". */
-export function plainName(name: string): string {
+export function plainPlaceName(name: string): string {
   return name
     .normalize('NFD')
     .toLowerCase()
@@ -27,7 +27,7 @@ export function plainName(name: string): string {
 
 /** The plain names of a city: its full one, and the one without what people leave out. */
 export function namesOfCity(city: string): string[] {
-  return [...new Set([city, city.replace(ADDITION, '')])].map(plainName)
+  return [...new Set([city, city.replace(ADDITION, '')])].map(plainPlaceName)
 }
 
 /** The part of a city's name that people leave out, as in Frankfurt am Main, Newcastle upon Tyne and Quebec City. */
@@ -42,7 +42,7 @@ export interface FoundName {
 }
 
 /** Looks up a region, by code or name, and a city. Either may be empty. A city outside the region is not the one that is meant. */
-export function findName(country: string, region: string, city: string): FoundName {
+export function findInGazetteer(country: string, region: string, city: string): FoundName {
   // A geofeed has many networks in few places.
   const key = `${country}\n${region}\n${city}`
   if (found.size > FOUND_MAX) found.clear()
@@ -55,12 +55,12 @@ const FOUND_MAX = 50_000
 
 function searchName(country: string, region: string, city: string): FoundName {
   const { regions, cities } = namesOf(country)
-  const stated = regions.get(plainName(region))
-  const namesakes = cities.get(plainName(city)) ?? []
+  const stated = regions.get(plainPlaceName(region))
+  const namesakes = cities.get(plainPlaceName(city)) ?? []
   const named = stated === undefined ? namesakes[0] : (nearestInside(namesakes, stated[1]) ?? stated[1])
   // Without a stated region, a city that has no namesake implies its own.
   const part = region === '' && namesakes.length === 1 ? named![3] : 0
-  const inPart = part === 0 ? [] : [...new Set(regions.values())].filter(([, one]) => one[3] === part)
+  const inPart = part === 0 ? [] : [...new Set(regions.values())].filter(([, point]) => point[3] === part)
   const [regionCode, ofRegion] = stated ?? (inPart.length === 1 ? inPart[0]! : [])
   return { point: named && pointOf(named), regionCode, regionName: ofRegion?.[0] || undefined }
 }
@@ -103,7 +103,7 @@ function namesOf(country: string): NameIndex {
   const { regions = {}, cities = [] } = gazetteer()[country] ?? {}
   const index: NameIndex = { regions: new Map(), cities: new Map() }
   for (const entry of Object.entries(regions)) {
-    for (const key of [entry[0], entry[1][0]]) if (key !== '') index.regions.set(plainName(key), entry)
+    for (const key of [entry[0], entry[1][0]]) if (key !== '') index.regions.set(plainPlaceName(key), entry)
   }
   for (const city of cities) {
     for (const key of namesOfCity(city[0])) index.cities.set(key, [...(index.cities.get(key) ?? []), city])

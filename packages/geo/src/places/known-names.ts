@@ -1,9 +1,9 @@
-import { foldName } from '../areas/area-table.ts'
+import { foldPlaceName } from '../areas/area-table.ts'
 import type { NamedAreas } from '../areas/named-areas.ts'
 import type { Database } from '../mmdb/database.ts'
 import { FieldReader } from '../mmdb/field-reader.ts'
 import { RecordNumbers } from '../mmdb/record-numbers.ts'
-import { dataOffset, readRecord, type SearchTree } from '../mmdb/search-tree.ts'
+import { dataOffset, readTreeRecord, type SearchTree } from '../mmdb/search-tree.ts'
 import { readAsn } from './network-map.ts'
 import { compileField, firstString } from './region-table.ts'
 
@@ -20,7 +20,7 @@ export interface KnownNames {
  * Finds which of the named cities, subdivisions and AS numbers the databases have. Reads all records once instead of walking the addresses,
  * which is much faster than compiling a map.
  */
-export function knownNames(databases: readonly Database[], named: NamedAreas): KnownNames {
+export function readKnownNames(databases: readonly Database[], named: NamedAreas): KnownNames {
   const cities = new Map(named.cities.keys().map((country) => [country, new Map<string, string>()]))
   const subdivisions = new Map(named.subdivisions.keys().map((country) => [country, new Map<string, string>()]))
   const asns = new Set<number>()
@@ -44,7 +44,7 @@ export function knownNames(databases: readonly Database[], named: NamedAreas): K
         if (ofCountry === undefined) continue
         for (const path of paths) {
           const name = fields.string(offset, path)
-          if (name !== '') ofCountry.set(foldName(name), name)
+          if (name !== '') ofCountry.set(foldPlaceName(name), name)
         }
       }
     })
@@ -57,7 +57,7 @@ function forEachRecord(tree: SearchTree, visit: (offset: number) => void): void 
   const seen = new RecordNumbers()
   for (let node = 0; node < tree.nodeCount; node++) {
     for (const bit of [0, 1]) {
-      const record = readRecord(tree, node, bit)
+      const record = readTreeRecord(tree, node, bit)
       if (record <= tree.nodeCount || seen.get(record) >= 0) continue
       seen.add(record, 0)
       visit(dataOffset(tree, record))

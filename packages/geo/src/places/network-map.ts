@@ -1,11 +1,11 @@
 import { BinaryTrie, type TrieRoots } from '@windrose/ip'
 import type { Database } from '../mmdb/database.ts'
 import { type CompiledPath, FieldReader } from '../mmdb/field-reader.ts'
-import { onceForEachRecord } from '../mmdb/record-numbers.ts'
+import { memoizeRecords } from '../mmdb/record-numbers.ts'
 import { toAsn } from '../mmdb/schema.ts'
 import { dataOffset } from '../mmdb/search-tree.ts'
 import { walkSearchTree } from '../mmdb/walk-search-tree.ts'
-import { fillGaps } from '../overlay.ts'
+import { mergeTries } from '../overlay.ts'
 import { compileField } from './region-table.ts'
 
 /** The networks of addresses, for the AS numbers that areas name. */
@@ -25,8 +25,8 @@ export function mapNetworks(databases: readonly Database[], asns: readonly numbe
   for (const database of databases) {
     if (database.schema.fields.asn.length === 0) continue
     const roots = walkSearchTree(database, readNetworks(database, indexes), walked)
-    ipv4 = fillGaps(walked, ipv4, roots.ipv4, rank)
-    ipv6 = fillGaps(walked, ipv6, roots.ipv6, rank)
+    ipv4 = mergeTries(walked, ipv4, roots.ipv4, rank)
+    ipv6 = mergeTries(walked, ipv6, roots.ipv6, rank)
   }
   const trie = new BinaryTrie()
   const numbers = Int32Array.from([0, 0, ...asns.keys()], (index, leaf) => (leaf < FIRST_NAMED ? 0 : index + 1))
@@ -41,7 +41,7 @@ function readNetworks(database: Database, indexes: ReadonlyMap<number, number>):
   const { tree, schema } = database
   const fields = new FieldReader(tree)
   const paths = compileField(schema, 'asn')
-  return onceForEachRecord((record) => {
+  return memoizeRecords((record) => {
     const asn = readAsn(fields, dataOffset(tree, record), paths)
     if (asn === undefined) return 0
     const index = indexes.get(asn)

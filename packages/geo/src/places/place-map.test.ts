@@ -1,5 +1,5 @@
 import { readAddress } from '@windrose/ip'
-import { nameAreas } from '../areas/named-areas.ts'
+import { areasNamedBy } from '../areas/named-areas.ts'
 import type { Coordinates } from '../distance/great-circle.ts'
 import type { MmdbRecord } from '../mmdb/data.ts'
 import { type Database, openDatabaseOctets } from '../mmdb/database.ts'
@@ -145,7 +145,7 @@ test('a record with an accuracy of 500 km or worse only gives the country, in th
   const nowhere = { location: { latitude: 60, longitude: 10, accuracy_radius: 1000 } }
   const database = makeDatabase({ '8.0.0.0/8': record(200), '9.0.0.0/8': record(500), '10.0.0.0/8': nowhere })
   const berlin = { kind: 'city', country: 'DE', name: 'Berlin' } as const
-  const map = mapPlaces([database], nameAreas([berlin]))
+  const map = mapPlaces([database], areasNamedBy([berlin]))
   expect(['8.1.1.1', '9.1.1.1', '10.1.1.1'].map((address) => find(map, address))).toEqual(['60/8', '51/8', '60/8'])
   expect(map.places.regions.map(({ country, city }) => `${country} ${city}`)).toEqual([' ', 'DE berlin', 'DE '])
   const told = ['8.1.1.1', '9.1.1.1'].map((address) => locate([database], readAddress(address)!)[0]!.place)

@@ -4,7 +4,7 @@ import { type NamedAreas, NO_AREAS } from '../areas/named-areas.ts'
 import type { Database } from '../mmdb/database.ts'
 import { METADATA_MARKER } from '../mmdb/search-tree.ts'
 import { walkSearchTree } from '../mmdb/walk-search-tree.ts'
-import { fillGaps } from '../overlay.ts'
+import { mergeTries } from '../overlay.ts'
 import { mapNetworks, type NetworkMap } from './network-map.ts'
 import { PlaceTable } from './place-table.ts'
 
@@ -39,8 +39,8 @@ export function mapPlaces(databases: readonly Database[], named: NamedAreas = NO
   for (const database of databases) {
     if (database.schema.precision === 'asn') continue
     const roots = walkSearchTree(database, places.reader(database), trie)
-    ipv4 = fillGaps(trie, ipv4, roots.ipv4, rank)
-    ipv6 = fillGaps(trie, ipv6, roots.ipv6, rank)
+    ipv4 = mergeTries(trie, ipv4, roots.ipv4, rank)
+    ipv6 = mergeTries(trie, ipv6, roots.ipv6, rank)
   }
   const networks = named.asns.length === 0 ? undefined : mapNetworks(databases, named.asns)
   return { trie, places, networks, ipv4, ipv6, hash: hashDatabases(databases) }

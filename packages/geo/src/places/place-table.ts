@@ -3,7 +3,7 @@ import { countryCoordinates } from '../countries/country-coordinates.ts'
 import type { Coordinates } from '../distance/great-circle.ts'
 import type { Database } from '../mmdb/database.ts'
 import { type CompiledPath, FieldReader } from '../mmdb/field-reader.ts'
-import { onceForEachRecord } from '../mmdb/record-numbers.ts'
+import { memoizeRecords } from '../mmdb/record-numbers.ts'
 import { VAGUE_KM } from '../mmdb/schema.ts'
 import { dataOffset } from '../mmdb/search-tree.ts'
 import { isPlaced } from './place.ts'
@@ -57,7 +57,7 @@ export class PlaceTable {
     const longitude = compileField(schema, 'longitude')
     const radius = compileField(schema, 'radius')
     const regionAt = this.#regions.reader(database, fields)
-    return onceForEachRecord((record) => {
+    return memoizeRecords((record) => {
       const offset = dataOffset(tree, record)
       const own = { latitude: firstNumber(fields, offset, latitude), longitude: firstNumber(fields, offset, longitude) }
       const isVague = radius.length > 0 && firstNumber(fields, offset, radius) >= VAGUE_KM

@@ -1,4 +1,4 @@
-import { foldName } from '../areas/area-table.ts'
+import { foldPlaceName } from '../areas/area-table.ts'
 import type { NamedAreas } from '../areas/named-areas.ts'
 import { continentCode } from '../countries/continents.ts'
 import type { Database } from '../mmdb/database.ts'
@@ -41,7 +41,7 @@ export class RegionTable {
     const city = compileField(database.schema, 'city')
     const namesIn = (names: ReadonlySet<string> | undefined, offset: number, paths: readonly CompiledPath[]) => {
       if (names === undefined) return []
-      return paths.map((path) => foldName(fields.string(offset, path))).filter((name) => names.has(name))
+      return paths.map((path) => foldPlaceName(fields.string(offset, path))).filter((name) => names.has(name))
     }
     return (offset, isVague = false) => {
       const code = firstString(fields, offset, country)

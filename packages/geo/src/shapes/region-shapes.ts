@@ -9,7 +9,7 @@ type Point = readonly [x: number, y: number]
  */
 export function regionShapes<Region extends Coordinates>(
   regions: readonly Region[],
-  keyOf: (region: Region) => string,
+  groupOf: (region: Region) => string,
   width: number,
 ): readonly { readonly region: Region; readonly path: string }[] {
   const points = regions.map(({ latitude, longitude }) => equalEarth(latitude, longitude, width))
@@ -22,9 +22,9 @@ export function regionShapes<Region extends Coordinates>(
   const shapes = new Map<string, { readonly region: Region; path: string }>()
   for (const [index, region] of regions.entries()) {
     const cell = points.reduce((polygon, other) => nearerPart(polygon, points[index]!, other), whole)
-    const shape = shapes.get(keyOf(region)) ?? { region, path: '' }
+    const shape = shapes.get(groupOf(region)) ?? { region, path: '' }
     shape.path += `M${cell.map(([x, y]) => `${Math.round(x)} ${Math.round(y)}`).join('L')}Z`
-    shapes.set(keyOf(region), shape)
+    shapes.set(groupOf(region), shape)
   }
   return [...shapes.values()]
 }

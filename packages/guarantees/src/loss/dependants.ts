@@ -10,7 +10,7 @@ import {
   type Service,
   UNPLACED,
 } from '@windrose/steering'
-import { treeOf } from '../pools.ts'
+import { serviceTree } from '../pools.ts'
 
 /**
  * The clients of a service that depend on the same pools. Only fences divide clients into such groups, because every other step chooses
@@ -41,24 +41,24 @@ export interface ReachedPool extends Readonly<Record<Family, readonly Endpoint[]
 export const FAMILIES: readonly Family[] = ['ipv4', 'ipv6']
 
 /** The classes of clients that a service tells apart. */
-export function classesOf({ clientMap }: Service, maps: readonly ClientMap[]): readonly ClientClass[] {
+export function clientClassesOf({ clientMap }: Service, maps: readonly ClientMap[]): readonly ClientClass[] {
   return maps[clientMap]?.classes ?? EVERYBODY
 }
 
 const EVERYBODY = [UNPLACED]
 
 /** One class of clients for each view and set of areas. The others differ only in their order of the sites. */
-export function kindsOf(service: Service, maps: readonly ClientMap[]): readonly ClientClass[] {
-  const classes = classesOf(service, maps)
+export function representativeClasses(service: Service, maps: readonly ClientMap[]): readonly ClientClass[] {
+  const classes = clientClassesOf(service, maps)
   return KINDS.getOrInsertComputed(classes, () => [
-    ...new Map(classes.map((one) => [`${one.rule >= 0} ${one.view} ${one.areas}`, one])).values(),
+    ...new Map(classes.map((client) => [`${client.rule >= 0} ${client.view} ${client.areas}`, client])).values(),
   ])
 }
 
 /** The representative classes of a service, each changed so that this site is its nearest. */
-export function kindsAt(service: Service, maps: readonly ClientMap[], site: number): readonly ClientClass[] {
-  const others = classesOf(service, maps).find(({ sites }) => sites[0] === site)?.others
-  return kindsOf(service, maps).map((kind) => ({ ...kind, sites: [site], others }))
+export function representativesAt(service: Service, maps: readonly ClientMap[], site: number): readonly ClientClass[] {
+  const others = clientClassesOf(service, maps).find(({ sites }) => sites[0] === site)?.others
+  return representativeClasses(service, maps).map((kind) => ({ ...kind, sites: [site], others }))
 }
 
 const KINDS = new WeakMap<readonly ClientClass[], readonly ClientClass[]>()
@@ -67,7 +67,7 @@ const KINDS = new WeakMap<readonly ClientClass[], readonly ClientClass[]>()
 export function listDependants(service: Service, classes: readonly ClientClass[]): readonly Dependants[] {
   const known = listed.get(service)
   if (known?.classes === classes) return known.dependants
-  const hasAreas = treeOf(service).some(({ steps }) => allSteps(steps).some(({ kind }) => kind === 'geo'))
+  const hasAreas = serviceTree(service).some(({ steps }) => allSteps(steps).some(({ kind }) => kind === 'geo'))
   const found = new Map<string, Dependants>()
   for (const clients of hasAreas ? splitByAreas(classes) : [classes]) {
     const { key, ...dependants } = follow(service, clients[0]!)
@@ -104,14 +104,14 @@ function follow(service: Service, client: ClientClass): Omit<Dependants, 'client
   const areas: string[] = []
   let key = ''
   let mixesSites = false
-  const visit = (one: Service, isLastResort: boolean): void => {
-    const { positions, fences, mixesPools } = reachPools(one, client)
-    services.push(one)
+  const visit = (reached: Service, isLastResort: boolean): void => {
+    const { positions, fences, mixesPools } = reachPools(reached, client)
+    services.push(reached)
     mixesSites ||= mixesPools
     if (!isLastResort && positions.length > 0) areas.push(...fences)
     key += `${fences} ${positions} ${mixesPools};`
     for (const position of positions) {
-      const pool = one.pools[position]!
+      const pool = reached.pools[position]!
       const of = (family: Family): Endpoint[] => pool.endpoints.filter((endpoint) => isCandidate(endpoint, family))
       if (pool.nested === undefined) pools.push({ pool, isLastResort, ipv4: of('ipv4'), ipv6: of('ipv6') })
       else visit(pool.nested.service, isLastResort || pool.isLastResort === true)

@@ -1,8 +1,8 @@
 import type { Configuration } from '@windrose/config'
 import type { ClientMap } from '@windrose/steering'
 import { serviceOfId } from '@windrose/text'
-import { spills, treeOf } from '../pools.ts'
-import { classesOf, type Dependants, listDependants } from './dependants.ts'
+import { serviceTree, spills } from '../pools.ts'
+import { clientClassesOf, type Dependants, listDependants } from './dependants.ts'
 import { noticesFailure } from './loss.ts'
 
 /** The parts of a configuration that predictions of losses read. */
@@ -48,8 +48,8 @@ export function indexDependencies(configuration: PredictedConfiguration, maps: r
   const unchecked = { rows, users: new Set<Dependants>() }
   const pools = new Map<string, Map<string, UsedPool>>()
   for (const service of services.filter(({ index }) => !unsteered.has(index))) {
-    const all = listDependants(service, classesOf(service, maps))
-    const spillsAtAll = treeOf(service).some(({ capacity }) => capacity === true)
+    const all = listDependants(service, clientClassesOf(service, maps))
+    const spillsAtAll = serviceTree(service).some(({ capacity }) => capacity === true)
     byService.set(service.name, all)
     for (const dependants of all) {
       for (const { pool, ipv4, ipv6 } of dependants.pools) {

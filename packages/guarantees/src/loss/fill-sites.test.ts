@@ -10,13 +10,13 @@ const anyDemands = fc.array(
   fc.record({ load: fc.nat(100), sites: fc.uniqueArray(fc.nat(SITES - 1), { minLength: 1, maxLength: 3 }) }),
 )
 
-const sum = (numbers) => numbers.reduce((all, one) => all + one, 0)
+const sum = (numbers) => numbers.reduce((all, number) => all + number, 0)
 
 /** Hall's condition, for every set of sites: its limits, over the load that can go nowhere else. */
 function headroomByBruteForce(limits, demands) {
   const factors = Array.from({ length: 2 ** SITES - 1 }, (_, i) => {
     const has = (site) => ((i + 1) >> site) & 1
-    const load = sum(demands.filter(({ sites }) => sites.every(has)).map((one) => one.load))
+    const load = sum(demands.filter(({ sites }) => sites.every(has)).map((demand) => demand.load))
     return sum(limits.filter((_, site) => has(site))) / load
   })
   return Math.min(...factors)
@@ -39,7 +39,7 @@ test('sites stay over their limits exactly if no distribution fits, and no load 
       expect(bottlenecks.length > 0).toBe(headroomByBruteForce(limits, demands) < 1)
       for (const { sites, load } of bottlenecks) {
         const caught = demands.filter((demand) => demand.sites.every((site) => sites.includes(site)))
-        expect(load).toBe(sum(caught.map((one) => one.load)))
+        expect(load).toBe(sum(caught.map((demand) => demand.load)))
       }
     }),
     { numRuns: 1000 },

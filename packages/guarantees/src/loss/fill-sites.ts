@@ -1,5 +1,5 @@
 /** Load that may go to any of some sites. It goes to the first as far as that has room. */
-export interface Demand {
+export interface LoadDemand {
   readonly load: number
   readonly sites: readonly number[]
 }
@@ -22,11 +22,11 @@ export interface FilledSites {
  * Says how full each site gets. Load above a limit spills to another site of its demand, and may push the load of other demands on
  * from there. So a site stays over its limit only if no distribution avoids that: this is a maximum flow, by augmenting paths.
  */
-export function fillSites(limits: readonly number[], demands: readonly Demand[]): FilledSites {
+export function fillSites(limits: readonly number[], demands: readonly LoadDemand[]): FilledSites {
   const loads = limits.map(() => 0)
   /** By site: the load of each demand that could go elsewhere. */
-  const movable = limits.map(() => new Map<Demand, number>())
-  const add = (site: number, demand: Demand, load: number): void => {
+  const movable = limits.map(() => new Map<LoadDemand, number>())
+  const add = (site: number, demand: LoadDemand, load: number): void => {
     loads[site]! += load
     if (demand.sites.length > 1) movable[site]!.set(demand, (movable[site]!.get(demand) ?? 0) + load)
   }
@@ -60,26 +60,27 @@ export function fillSites(limits: readonly number[], demands: readonly Demand[])
     let tried: readonly number[] | undefined
     while (tried === undefined && loads[site]! > limits[site]! + rounding) tried = relieve(site)
     if (tried === undefined) continue
-    const touching = stuck.filter((sites) => sites.some((one) => tried.includes(one)))
+    const touching = stuck.filter((sites) => sites.some((site) => tried.includes(site)))
     stuck = [...stuck.filter((sites) => !touching.includes(sites)), [...new Set([...tried, ...touching.flat()])]]
   }
-  const sum = (sites: readonly number[], of: readonly number[]): number => sites.reduce((all, one) => all + of[one]!, 0)
+  const sum = (sites: readonly number[], of: readonly number[]): number =>
+    sites.reduce((all, site) => all + of[site]!, 0)
   return { loads, bottlenecks: stuck.map((sites) => ({ sites, load: sum(sites, loads), limit: sum(sites, limits) })) }
 }
 
 interface Hop {
   readonly from: number
   readonly to: number
-  readonly demand: Demand
+  readonly demand: LoadDemand
 }
 
 const ROUNDING = 1e-12
 
 /** The largest factor by which all demands can grow before a site is over its limit. */
-export function findHeadroom(limits: readonly number[], demands: readonly Demand[]): number {
-  const limitOf = ({ sites }: Demand): number => sites.reduce((sum, site) => sum + limits[site]!, 0)
+export function findHeadroom(limits: readonly number[], demands: readonly LoadDemand[]): number {
+  const limitOf = ({ sites }: LoadDemand): number => sites.reduce((sum, site) => sum + limits[site]!, 0)
   const placed = demands.filter(({ sites, load }) => sites.length > 0 && load > 0)
-  let factor = placed.reduce((min, one) => Math.min(min, limitOf(one) / one.load), Number.POSITIVE_INFINITY)
+  let factor = placed.reduce((min, demand) => Math.min(min, limitOf(demand) / demand.load), Number.POSITIVE_INFINITY)
   while (Number.isFinite(factor)) {
     const scaled = placed.map(({ sites, load }) => ({ sites, load: load * factor }))
     const [bottleneck] = fillSites(limits, scaled).bottlenecks

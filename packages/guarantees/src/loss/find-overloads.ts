@@ -1,5 +1,5 @@
 import type { Site } from '@windrose/config'
-import { type Demand, fillSites } from './fill-sites.ts'
+import { fillSites, type LoadDemand } from './fill-sites.ts'
 import { bestLeft, type Flow } from './flows.ts'
 
 /** Sites that get more load than they hold together. */
@@ -17,8 +17,8 @@ export interface Overload {
  * so an overload is certain. Load that reaches a site with another unit counts as absorbed.
  */
 export function findOverloads(flows: readonly Flow[], sites: readonly Site[], lost: readonly number[]): Overload[] {
-  const limits = [...limitsOf(sites), Number.POSITIVE_INFINITY]
-  const demands = flows.map((flow): Demand => {
+  const limits = [...siteLoadLimits(sites), Number.POSITIVE_INFINITY]
+  const demands = flows.map((flow): LoadDemand => {
     const open = openTo(flow, lost).map((site) => (sites[site]!.capacity?.unit === flow.unit ? site : sites.length))
     return { load: flow.load, sites: [...new Set(open)] }
   })
@@ -27,7 +27,9 @@ export function findOverloads(flows: readonly Flow[], sites: readonly Site[], lo
     load,
     limit,
     unit: sites[full[0]!]!.capacity!.unit,
-    flows: flows.filter((_, i) => demands[i]!.sites.length > 0 && demands[i]!.sites.every((one) => full.includes(one))),
+    flows: flows.filter(
+      (_, i) => demands[i]!.sites.length > 0 && demands[i]!.sites.every((site) => full.includes(site)),
+    ),
   }))
 }
 
@@ -40,7 +42,7 @@ export function findPossibleOverload(
   sites: readonly Site[],
   lost: readonly number[],
 ): Overload | undefined {
-  const limits = limitsOf(sites)
+  const limits = siteLoadLimits(sites)
   const staying = sites.map(() => 0)
   const moving: (readonly [Flow, readonly number[]])[] = []
   const corners = new Map<string, { readonly corner: readonly number[]; readonly unit: string }>()
@@ -78,6 +80,6 @@ function openTo({ at, spills, choices }: Flow, lost: readonly number[]): readonl
 }
 
 /** By site: the load up to which it is filled. */
-export function limitsOf(sites: readonly Site[]): readonly number[] {
+export function siteLoadLimits(sites: readonly Site[]): readonly number[] {
   return sites.map(({ capacity }) => (capacity ? capacity.value * capacity.maxUtilization : Number.POSITIVE_INFINITY))
 }

@@ -34,14 +34,14 @@ const anyCase = fc
     rows: fc.option(fc.uniqueArray(fc.nat(12)), { nil: undefined }),
   })
   .map(({ composition: { service, services, health }, sameSite, resorts, states, rows, how, sites, clients }) => {
-    const vary = (one) => {
-      const pools = one.pools.map((pool) =>
+    const vary = (example) => {
+      const pools = example.pools.map((pool) =>
         pool.nested ? { ...pool, nested: { ...pool.nested, service: vary(pool.nested.service) } } : pool,
       )
-      const resort = resorts[one.index] && services[one.index + 1]
+      const resort = resorts[example.index] && services[example.index + 1]
       if (resort)
         pools.push({ site: -1, endpoints: [], isLastResort: true, nested: { service: vary(resort), weight: 0 } })
-      return { ...one, pools, missingFamily: sameSite[one.index] ? 'same_site' : 'next_site' }
+      return { ...example, pools, missingFamily: sameSite[example.index] ? 'same_site' : 'next_site' }
     }
     const { cells } = mapHealth(
       health,
@@ -97,11 +97,11 @@ function isUnserved({ service, health, loss }, { families, sameSite }, client) {
 test('clients are called unserved after a loss exactly if decide() gives one of them no healthy address', async () => {
   const seen = { supported: 0, unserved: 0, decided: 0 }
   await fc.assert(
-    fc.property(anyCase, (one) => {
-      const { service, health, clients, loss } = one
+    fc.property(anyCase, (example) => {
+      const { service, health, clients, loss } = example
       for (const dependants of listDependants(service, clients)) {
         const found = findUnserved(dependants, { health, isChecked: () => true }, loss)
-        const unserved = dependants.clients.filter((client) => isUnserved(one, dependants, client))
+        const unserved = dependants.clients.filter((client) => isUnserved(example, dependants, client))
         if (found === undefined) expect(unserved).toEqual([])
         else expect(unserved).toContain(found.client)
         seen[found ? 'unserved' : findSupport(dependants, { health }, loss) ? 'supported' : 'decided']++

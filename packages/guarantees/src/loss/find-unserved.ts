@@ -11,7 +11,7 @@ import {
   partialDrainPercent,
 } from '@windrose/steering'
 import type { Dependants, ReachedPool } from './dependants.ts'
-import { cellAfter, isTaken, type Loss, NO_LOSS } from './loss.ts'
+import { cellAfter, isLostIn, type Loss, NO_LOSS } from './loss.ts'
 import { ScratchTable } from './scratch-table.ts'
 
 /** A client that gets an address that is not healthy, or none. */
@@ -45,9 +45,9 @@ export function findUnserved(dependants: Dependants, state: LossState, loss: Los
   if (!pools.some((pool) => mayServe(pool, family, state.health, loss))) return { client: clients[0]!, family }
   state.spend?.(clients.length * families.length)
   const tables = withLoss(dependants, state.health, loss)
-  for (const one of families) {
-    const client = clients.find((each) => !isServed(dependants, tables, loss, each, one))
-    if (client !== undefined) return { client, family: one }
+  for (const candidate of families) {
+    const client = clients.find((each) => !isServed(dependants, tables, loss, each, candidate))
+    if (client !== undefined) return { client, family: candidate }
   }
   return undefined
 }
@@ -105,7 +105,7 @@ export function findUnnoticed(dependants: Dependants, state: LossState, loss: Lo
     const { pool, isLastResort } = reached
     if (loss.rows === undefined && !loss.sites.includes(pool.site)) continue
     const isUnnoticed = ({ index, standby }: Endpoint): boolean =>
-      isTaken(loss, pool.site, index) &&
+      isLostIn(loss, pool.site, index) &&
       !isChecked(index) &&
       isHealthy(healthOf(health, index)) &&
       !((isLastResort || standby) && isSpared())
@@ -141,7 +141,7 @@ export function isForcedUp(cell: EndpointHealth): boolean {
 /** Whether a lost endpoint of the pool is still answered. */
 function staysForcedUp({ pool }: ReachedPool, health: HealthTable, loss: Loss): boolean {
   if (loss.rows === undefined && !loss.sites.includes(pool.site)) return false
-  return pool.endpoints.some(({ index }) => isTaken(loss, pool.site, index) && isInSomeView(health, index, isForcedUp))
+  return pool.endpoints.some(({ index }) => isLostIn(loss, pool.site, index) && isInSomeView(health, index, isForcedUp))
 }
 
 function isInSomeView(health: HealthTable, row: number, is: (cell: EndpointHealth) => boolean): boolean {
@@ -151,7 +151,7 @@ function isInSomeView(health: HealthTable, row: number, is: (cell: EndpointHealt
 
 /** Whether an endpoint stays healthy after a loss for every client, in every view. */
 function isSolid({ pool }: ReachedPool, { index }: Endpoint, health: HealthTable, loss: Loss): boolean {
-  return !isTaken(loss, pool.site, index) && !isInSomeView(health, index, isShaky)
+  return !isLostIn(loss, pool.site, index) && !isInSomeView(health, index, isShaky)
 }
 
 function isShaky(cell: EndpointHealth): boolean {
@@ -159,20 +159,23 @@ function isShaky(cell: EndpointHealth): boolean {
 }
 
 function hasSolidInService(pool: ReachedPool, family: Family, health: HealthTable, loss: Loss): boolean {
-  return !pool.isLastResort && pool[family].some((one) => one.standby !== true && isSolid(pool, one, health, loss))
+  return (
+    !pool.isLastResort &&
+    pool[family].some((endpoint) => endpoint.standby !== true && isSolid(pool, endpoint, health, loss))
+  )
 }
 
 /** Whether the pool has an endpoint that is healthy in some view. */
 function mayServe(reached: ReachedPool, family: Family, health: HealthTable, loss: Loss): boolean {
   const { site } = reached.pool
-  return reached[family].some(({ index }) => !isTaken(loss, site, index) && isInSomeView(health, index, isHealthy))
+  return reached[family].some(({ index }) => !isLostIn(loss, site, index) && isInSomeView(health, index, isHealthy))
 }
 
 type Tables = readonly [before: HealthTable, after: HealthTable]
 
 function withLoss(dependants: Dependants, health: HealthTable, loss: Loss): Tables {
   const after = AFTER_LOSS.write(dependants, health, (cell, row, { pool }) =>
-    isTaken(loss, pool.site, row) ? cellAfter(loss, cell) : cell,
+    isLostIn(loss, pool.site, row) ? cellAfter(loss, cell) : cell,
   )
   return [health, after]
 }
@@ -189,7 +192,7 @@ function isServed(
   const well = new Set<number>()
   for (const { pool, [family]: candidates } of pools) {
     const up = candidates.filter(
-      ({ index }) => !isTaken(loss, pool.site, index) && isHealthy(healthOf(health, index, client.view)),
+      ({ index }) => !isLostIn(loss, pool.site, index) && isHealthy(healthOf(health, index, client.view)),
     )
     // The operator has asked for all addresses of such a pool.
     const isWhole = pool.allWhileAnyUp && up.some(({ standby }) => standby !== true)

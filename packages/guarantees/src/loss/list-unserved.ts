@@ -1,5 +1,5 @@
 import type { ClientClass, ClientMap, Family, HealthTable, Service } from '@windrose/steering'
-import { classesOf, type Dependants, listDependants } from './dependants.ts'
+import { clientClassesOf, type Dependants, listDependants } from './dependants.ts'
 import { unservedClients } from './find-unserved.ts'
 import { NO_LOSS } from './loss.ts'
 import { type CellChange, ScratchTable } from './scratch-table.ts'
@@ -31,7 +31,7 @@ export interface UnservedQuestion {
  */
 export function listUnserved(service: Service, question: UnservedQuestion): readonly UnservedGroup[] {
   const { maps, assume, familiesOf = ({ families }) => families } = question
-  return listDependants(service, classesOf(service, maps)).flatMap((dependants) => {
+  return listDependants(service, clientClassesOf(service, maps)).flatMap((dependants) => {
     const health = assume ? ASSUMED.write(dependants, question.health, assume) : question.health
     return familiesOf(dependants).flatMap((family) => {
       const clients = unservedClients(dependants, { health, isUnforced: true }, NO_LOSS, family)

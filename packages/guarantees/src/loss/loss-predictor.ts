@@ -5,8 +5,8 @@ import type { Dependants, ReachedPool } from './dependants.ts'
 import { type DependencyIndex, indexDependencies, type PredictedConfiguration } from './dependency-index.ts'
 import { findOverloads, findPossibleOverload, type Overload } from './find-overloads.ts'
 import { findUnnoticed, findUnserved, isForcedUp, type LossState, listReliedOn } from './find-unserved.ts'
-import { choicesOf, type Flow, listFlows } from './flows.ts'
-import { isTaken, type Loss, NO_LOSS } from './loss.ts'
+import { type Flow, findSiteChoices, listFlows } from './flows.ts'
+import { isLostIn, type Loss, NO_LOSS } from './loss.ts'
 import { divideLoads, type MeasuredLoads, type PoolLoad } from './measured-load.ts'
 
 /** What is true before a loss. */
@@ -73,10 +73,10 @@ export class LossPredictor {
       unserved,
       following: this.index.leads.size === 0 ? [] : this.#findFollowing(loss, touched, unserved),
       unnoticed: touched
-        .filter((one) => this.index.unchecked.users.has(one))
-        .flatMap((one) => {
-          const endpoint = findUnnoticed(one, this.#state, loss)
-          return endpoint ? { service: one.service, endpoint } : []
+        .filter((dependants) => this.index.unchecked.users.has(dependants))
+        .flatMap((dependants) => {
+          const endpoint = findUnnoticed(dependants, this.#state, loss)
+          return endpoint ? { service: dependants.service, endpoint } : []
         }),
       ...(touched.length === 0 ? { overloads: [] } : this.#findOverloads(loss)),
     }
@@ -94,7 +94,9 @@ export class LossPredictor {
     )
     const named = found.map(({ dependants, family }): UnservedClients => {
       const { service, families } = dependants
-      const area = this.index.byService.get(service.name)!.every((one) => hurt.has(one)) ? undefined : dependants.area
+      const area = this.index.byService.get(service.name)!.every((other) => hurt.has(other))
+        ? undefined
+        : dependants.area
       const name = `${service.name}${family === families[0] ? '' : ' over IPv6'}${area === undefined ? '' : ` in ${area}`}`
       return { dependants, family, area, name }
     })
@@ -114,8 +116,8 @@ export class LossPredictor {
     if (how !== 'failure' || sites.length !== 1 || rows !== undefined) return undefined
     if (this.#exposed === undefined) {
       const exposed = this.index.bySite.map((): Dependants[] => [])
-      for (const one of this.index.all) {
-        for (const site of listReliedOn(one, this.#state, NO_LOSS)) exposed[site]!.push(one)
+      for (const dependants of this.index.all) {
+        for (const site of listReliedOn(dependants, this.#state, NO_LOSS)) exposed[site]!.push(dependants)
       }
       this.#exposed = exposed
     }
@@ -143,7 +145,7 @@ export class LossPredictor {
     if (loss.sites.length === 1 && loss.rows === undefined) return bySite[loss.sites[0]!] ?? []
     const isTouched = ({ pool: { site, endpoints } }: ReachedPool): boolean =>
       (loss.rows !== undefined || loss.sites.includes(site)) &&
-      endpoints.some(({ index, weight }) => weight > 0 && isTaken(loss, site, index))
+      endpoints.some(({ index, weight }) => weight > 0 && isLostIn(loss, site, index))
     return all.filter(({ pools }) => pools.some(isTouched))
   }
 
@@ -151,8 +153,10 @@ export class LossPredictor {
   spillsTo(service: string, site: string): readonly string[] {
     const { sites } = this.#configuration
     const [first = [], ...others] = (this.index.byService.get(service) ?? [])
-      .filter((one) => spills(one.service) && !one.mixesSites)
-      .map((one) => choicesOf(one, this.#state.health, NO_LOSS)[0]!.map((index) => sites[index]!.name))
+      .filter((dependants) => spills(dependants.service) && !dependants.mixesSites)
+      .map((dependants) =>
+        findSiteChoices(dependants, this.#state.health, NO_LOSS)[0]!.map((index) => sites[index]!.name),
+      )
       .filter((open) => open.includes(site))
     return first.filter((other) => other !== site && others.every((open) => open.includes(other)))
   }
@@ -209,7 +213,7 @@ export class LossPredictor {
 
 const ROUNDING = 1e-9
 
-function onceBy<T>(keyOf: (one: T) => string): (one: T) => boolean {
+function onceBy<T>(identify: (element: T) => string): (element: T) => boolean {
   const seen = new Set<string>()
-  return (one) => !seen.has(keyOf(one)) && seen.add(keyOf(one)).size > 0
+  return (element) => !seen.has(identify(element)) && seen.add(identify(element)).size > 0
 }

@@ -18,7 +18,7 @@ export interface Loss {
 export const NO_LOSS: Loss = { how: 'failure', sites: [] }
 
 /** Whether a loss includes the endpoint in this row, at this site. */
-export function isTaken({ sites, rows, spared }: Loss, site: number, row: number): boolean {
+export function isLostIn({ sites, rows, spared }: Loss, site: number, row: number): boolean {
   return (sites.includes(site) && spared?.has(row) !== true) || rows?.has(row) === true
 }
 

@@ -67,7 +67,9 @@ export function assumeSources(proof: ProofCase): (string | false)[] {
   const { guarantee, isFile, restsOnOrder, tree } = proof
   if (!isFile) return []
   const pools = growingPools(proof).map(({ pool }) => pool)
-  const aliased = tree.flatMap((one) => one.pools.filter(({ endpoints }) => endpoints.some(({ isAlias }) => isAlias)))
+  const aliased = tree.flatMap((member) =>
+    member.pools.filter(({ endpoints }) => endpoints.some(({ isAlias }) => isAlias)),
+  )
   return [
     pools.some(({ endpoints }) => endpoints.length === 0) &&
       'sources fill the empty pools, in each address family of their service',
@@ -120,7 +122,7 @@ export function doubtVantages({
     if (
       !Array.isArray(vantages) ||
       vantages.length > (lost ?? sites.length) ||
-      !vantages.every((one) => sites.includes(one))
+      !vantages.every((vantage) => sites.includes(vantage))
     )
       continue
     const orphan = endpoints.find(({ index, label }) => {
@@ -143,8 +145,10 @@ export function doubtRoles({ guarantee, configuration, tree, endpoints, restsOnO
   if (names.size === 0) return false
   const rules = [
     ...endpoints.map(({ index }) => configuration.endpoints[index]!.rule),
-    ...tree.flatMap((one) =>
-      one.pools.some((pool) => isFed(configuration, one, pool)) ? configuration.joinRules[one.index]!.rule : [],
+    ...tree.flatMap((member) =>
+      member.pools.some((pool) => isFed(configuration, member, pool))
+        ? configuration.joinRules[member.index]!.rule
+        : [],
     ),
   ]
   const leaf = rules.flatMap(leavesOf).find(({ check, observe }) => names.has(check) && !observe)

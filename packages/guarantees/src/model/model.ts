@@ -14,7 +14,7 @@ import {
   hasRefusedArea,
   restsOnNames,
 } from './conditions.ts'
-import type { Row } from './row.ts'
+import type { ModelRow } from './row.ts'
 
 const ENDPOINT = 'services.*.pools.*'
 
@@ -23,7 +23,7 @@ const ENDPOINT = 'services.*.pools.*'
  * new feature cannot count as harmless by being unknown here. The keys of `endpoints` are those of a plain pool, and the keys of an
  * endpoint's `checks` are those of a service's.
  */
-export const MODEL: readonly Row[] = [
+export const MODEL: readonly ModelRow[] = [
   {
     treatment: 'modelled',
     keys: {

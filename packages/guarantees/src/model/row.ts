@@ -28,7 +28,7 @@ export interface ProofCase {
 }
 
 /** What some settings and some state mean for proofs. */
-export interface Row {
+export interface ModelRow {
   /**
    * How proofs treat these settings.
    *

@@ -1,13 +1,13 @@
 import type { Configuration, Guarantee } from '@windrose/config'
 import {
   type AreaMatcher,
+  areasNamedBy,
   type Coordinates,
   compileClientMaps,
   formatMatcher,
   type MapSpec,
   mapPlaces,
   matcherKey,
-  nameAreas,
   openDatabase,
   type PlaceMap,
   walkTogether,
@@ -16,16 +16,16 @@ import { containsAddress, EMBEDDING_PREFIXES, type Prefix } from '@windrose/ip'
 import { type ClientClass, type ClientMap, DEFAULT_AREA, SPECIAL_CLASS, UNPLACED } from '@windrose/steering'
 
 /** The clients of a guarantee that have one class. */
-export interface Group {
+export interface GuaranteeGroup {
   readonly client: ClientClass
   /** Its members, the largest first. */
-  readonly members: readonly Member[]
+  readonly members: readonly GroupMember[]
   /** The number of its IPv4 addresses. */
   readonly addresses: number
 }
 
 /** The clients of a group at one place. */
-export interface Member {
+export interface GroupMember {
   /** Their point; undefined if no database places them. */
   readonly at: Coordinates | undefined
   /** Their country; empty if it is unknown. */
@@ -53,11 +53,14 @@ interface Part {
 }
 
 /** Finds the exact classes of an area's clients. It walks the address space once, for all areas and client maps. */
-export class Clients {
+export class ClientFinder {
   readonly #places: PlaceMap['places']
   readonly #maps: readonly ClientMap[]
   /** The map and the groups of each guarantee's clients, by `clientsKey`. */
-  readonly #areas: ReadonlyMap<string, { readonly map: ClientMap; readonly groups: Map<number, readonly Group[]> }>
+  readonly #areas: ReadonlyMap<
+    string,
+    { readonly map: ClientMap; readonly groups: Map<number, readonly GuaranteeGroup[]> }
+  >
   /** The parts of the address space: those with the largest example first, IPv4 before IPv6. */
   readonly #parts: readonly Part[]
 
@@ -68,8 +71,8 @@ export class Clients {
       if ('problem' in opened) throw new Error(opened.problem)
       return opened
     })
-    const placeMap = mapPlaces(databases, nameAreas(guarantees.flatMap(({ clients = [] }) => clients)))
-    const lists = new Map(guarantees.map(({ clients }) => [keyOf(clients), clients ?? []]))
+    const placeMap = mapPlaces(databases, areasNamedBy(guarantees.flatMap(({ clients = [] }) => clients)))
+    const lists = new Map(guarantees.map(({ clients }) => [clientsKey(clients), clients ?? []]))
     const areaMaps = compileClientMaps(placeMap, lists.values().map(specOf).toArray())
     if ('problem' in areaMaps) throw new Error(areaMaps.problem)
     this.#places = placeMap.places
@@ -79,14 +82,14 @@ export class Clients {
   }
 
   /** The groups of a guarantee's `clients` in the `clientMap` of a service, the largest first. */
-  groups(clients: Guarantee['clients'], clientMap: number): readonly Group[] {
-    const area = this.#areas.get(keyOf(clients))!
+  groups(clients: Guarantee['clients'], clientMap: number): readonly GuaranteeGroup[] {
+    const area = this.#areas.get(clientsKey(clients))!
     return area.groups.getOrInsertComputed(clientMap, () => this.#group(clients, area.map, this.#maps[clientMap]))
   }
 
-  #group(clients: Guarantee['clients'], areas: ClientMap, map: ClientMap | undefined): readonly Group[] {
+  #group(clients: Guarantee['clients'], areas: ClientMap, map: ClientMap | undefined): readonly GuaranteeGroup[] {
     const places = this.#places
-    const byClass = new Map<number, Map<number, Member>>()
+    const byClass = new Map<number, Map<number, GroupMember>>()
     for (const part of this.#parts) {
       const areaClass = areas.classOf[part.areaDistrict]!
       const area = areas.classes[areaClass]?.areas[0] ?? DEFAULT_AREA
@@ -107,7 +110,7 @@ export class Clients {
       }
       if (place !== 0 || clients !== undefined) members.get(place)!.addresses += part.addresses
     }
-    const groups = [...byClass].map(([number, byPlace]): Group => {
+    const groups = [...byClass].map(([number, byPlace]): GuaranteeGroup => {
       const members = [...byPlace.values()].sort(largestFirst)
       const addresses = members.reduce((sum, member) => sum + member.addresses, 0)
       return { client: map?.classes[number] ?? UNPLACED, members, addresses }
@@ -116,7 +119,7 @@ export class Clients {
   }
 }
 
-function keyOf(clients: Guarantee['clients']): string {
+function clientsKey(clients: Guarantee['clients']): string {
   return clients?.map(matcherKey).join() ?? 'all'
 }
 

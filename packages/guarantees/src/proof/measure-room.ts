@@ -1,37 +1,37 @@
-import { NOBODY, outcomeOf } from '@windrose/steering'
-import { type Demand, findHeadroom } from '../loss/fill-sites.ts'
-import { limitsOf } from '../loss/find-overloads.ts'
+import { NOBODY, outcomeOfDecision } from '@windrose/steering'
+import { findHeadroom, type LoadDemand } from '../loss/fill-sites.ts'
+import { siteLoadLimits } from '../loss/find-overloads.ts'
 import { spills } from '../pools.ts'
-import type { Group } from './clients.ts'
+import type { GuaranteeGroup } from './clients.ts'
 import { listLosses, withSite } from './search.ts'
-import { TooLarge, Trial, type TrialAnswer } from './trial.ts'
+import { ServiceTrial, TooLarge, type TrialAnswer } from './trial.ts'
 
 /** The most load that fits after the worst loss. */
-export interface Tightest {
+export interface TightestLoss {
   readonly load: number
   readonly down: readonly number[]
   /** Whether it depends on how the load is distributed over the clients. */
   readonly isWeighed: boolean
   readonly spills: boolean
   /** The load that fits without spill, if spill may not reach `load`: a full site cannot turn away clients behind a fence. */
-  readonly sure?: Tightest
+  readonly sure?: TightestLoss
 }
 
 /**
  * Finds the load at which some loss of up to `lost` sites takes a site above its `max_utilization`. Groups share the load by their
  * IPv4 addresses, and go where the first family of the service sends them. Infinity if sites without a capacity can take it.
  */
-export function measureRoom(trial: Trial, groups: readonly Group[], lost: number): Tightest {
+export function measureRoom(trial: ServiceTrial, groups: readonly GuaranteeGroup[], lost: number): TightestLoss {
   const total = groups.reduce((sum, { addresses }) => sum + addresses, 0)
   const weighed = groups.map((group) => ({ group, share: total > 0 ? group.addresses / total : 1 / groups.length }))
-  const limits = limitsOf(trial.ground.sites)
+  const limits = siteLoadLimits(trial.ground.sites)
   const asked = { trial, weighed: weighed.filter(({ share }) => share > 0), limits, lost }
   return spills(trial.service) ? withSpill(asked) : withoutSpill(asked)
 }
 
-interface Asked {
-  readonly trial: Trial
-  readonly weighed: readonly { readonly group: Group; readonly share: number }[]
+interface RoomQuestion {
+  readonly trial: ServiceTrial
+  readonly weighed: readonly { readonly group: GuaranteeGroup; readonly share: number }[]
   /** The load limit of each site. */
   readonly limits: readonly number[]
   readonly lost: number
@@ -40,32 +40,32 @@ interface Asked {
 /** Clients that can spill to the same sites. */
 interface Kind {
   readonly sites: readonly number[]
-  readonly weighed: Asked['weighed'][number][]
+  readonly weighed: RoomQuestion['weighed'][number][]
 }
 
 /**
  * The tightest loss of a service that spills. Clients spill to every site that serves them on the best basis. When all these are lost, they
  * go where the policy sends them.
  */
-function withSpill(asked: Asked): Tightest {
+function withSpill(asked: RoomQuestion): TightestLoss {
   const { trial, weighed, limits, lost } = asked
   const kinds = listKinds(trial, weighed)
   const resort = trial.service.pools.find(({ isLastResort }) => isLastResort)?.nested?.service
-  const resortTrial = resort && spills(resort) ? new Trial(resort, trial.ground) : undefined
-  const fallBack = ({ group, share }: Kind['weighed'][number], down: readonly number[]): readonly Demand[] => {
+  const resortTrial = resort && spills(resort) ? new ServiceTrial(resort, trial.ground) : undefined
+  const fallBack = ({ group, share }: Kind['weighed'][number], down: readonly number[]): readonly LoadDemand[] => {
     const [answer] = trial.ask(group.client, down)
     const sites = resortTrial && answer?.decision.basis === 'all-down' ? reachOf(resortTrial, group, down) : []
     if (sites.length > 0) return [{ sites, load: share }]
     return sharesOf(trial, answer).map(([site, part]) => ({ sites: [site], load: share * part }))
   }
   const canRunOut = kinds.some(({ sites }) => sites.length <= lost)
-  let tightest: Tightest = { load: Number.POSITIVE_INFINITY, down: [], isWeighed: false, spills: true }
+  let tightest: TightestLoss = { load: Number.POSITIVE_INFINITY, down: [], isWeighed: false, spills: true }
   for (const down of canRunOut ? listLosses(trial.sites, lost) : worstLosses(kinds, limits, lost)) {
     trial.spend(kinds.length)
     const demands = mergeDemands(
       kinds.flatMap((kind) => {
         const sites = kind.sites.filter((site) => !down.includes(site))
-        if (sites.length === 0) return kind.weighed.flatMap((one) => fallBack(one, down))
+        if (sites.length === 0) return kind.weighed.flatMap((weighedGroup) => fallBack(weighedGroup, down))
         return { sites, load: kind.weighed.reduce((sum, { share }) => sum + share, 0) }
       }),
     )
@@ -79,16 +79,16 @@ function withSpill(asked: Asked): Tightest {
   return isShared ? { ...tightest, sure: withoutSpill(asked) } : tightest
 }
 
-function listKinds(trial: Trial, weighed: Asked['weighed']): readonly Kind[] {
+function listKinds(trial: ServiceTrial, weighed: RoomQuestion['weighed']): readonly Kind[] {
   const kinds = new Map<string, Kind>()
   // Fences depend on areas and rules, not on the order of sites.
   const reaches = new Map<string, readonly number[]>()
-  for (const one of weighed) {
-    const fences = `${one.group.client.rule >= 0} ${one.group.client.areas}`
-    const sites = reaches.getOrInsertComputed(fences, () => reachOf(trial, one.group, []))
+  for (const weighedGroup of weighed) {
+    const fences = `${weighedGroup.group.client.rule >= 0} ${weighedGroup.group.client.areas}`
+    const sites = reaches.getOrInsertComputed(fences, () => reachOf(trial, weighedGroup.group, []))
     // An area may get no answer at all.
-    if (sites.length === 0 && trial.ask(one.group.client, [])[0]?.sites.length === 0) continue
-    kinds.getOrInsert(sites.join(), { sites, weighed: [] }).weighed.push(one)
+    if (sites.length === 0 && trial.ask(weighedGroup.group.client, [])[0]?.sites.length === 0) continue
+    kinds.getOrInsert(sites.join(), { sites, weighed: [] }).weighed.push(weighedGroup)
   }
   if (kinds.size > KINDS_MAX) throw new TooLarge()
   return [...kinds.values()]
@@ -111,15 +111,15 @@ function worstLosses(kinds: readonly Kind[], limits: readonly number[], lost: nu
   return losses.values()
 }
 
-function mergeDemands(demands: readonly Demand[]): readonly Demand[] {
-  const merged = new Map<string, Demand>()
+function mergeDemands(demands: readonly LoadDemand[]): readonly LoadDemand[] {
+  const merged = new Map<string, LoadDemand>()
   for (const { sites, load } of demands)
     merged.set(sites.join(), { sites, load: load + (merged.get(sites.join())?.load ?? 0) })
   return [...merged.values()]
 }
 
 /** The sites that can serve a group on the best basis after a loss. */
-function reachOf(trial: Trial, { client }: Group, down: readonly number[]): readonly number[] {
+function reachOf(trial: ServiceTrial, { client }: GuaranteeGroup, down: readonly number[]): readonly number[] {
   const found: number[] = []
   for (;;) {
     const [answer] = trial.ask(client, [...down, ...found])
@@ -129,14 +129,19 @@ function reachOf(trial: Trial, { client }: Group, down: readonly number[]): read
   }
 }
 
-function sharesOf(trial: Trial, answer: TrialAnswer | undefined): readonly (readonly [site: number, share: number])[] {
+function sharesOf(
+  trial: ServiceTrial,
+  answer: TrialAnswer | undefined,
+): readonly (readonly [site: number, share: number])[] {
   if (answer === undefined) return []
-  return [...outcomeOf(answer.decision, ({ index }) => trial.siteOf(index)).shares].filter(([site]) => site !== NOBODY)
+  return [...outcomeOfDecision(answer.decision, ({ index }) => trial.siteOf(index)).shares].filter(
+    ([site]) => site !== NOBODY,
+  )
 }
 
 /** Where a group goes after a loss, and after each further loss of a site that it consults. */
 interface Route {
-  readonly of: Asked['weighed'][number]
+  readonly of: RoomQuestion['weighed'][number]
   readonly down: readonly number[]
   readonly shares: readonly (readonly [site: number, share: number])[]
   readonly consulted: readonly number[]
@@ -147,13 +152,13 @@ interface Route {
  * The tightest loss of a service that does not spill. Clients stay where the policy sends them, so every loss is summed. Each moves only
  * the groups that consulted the lost site.
  */
-function withoutSpill({ trial, weighed, limits, lost }: Asked): Tightest {
+function withoutSpill({ trial, weighed, limits, lost }: RoomQuestion): TightestLoss {
   const routeOf = (of: Route['of'], down: readonly number[]): Route => {
     const [answer] = trial.ask(of.group.client, down)
     return { of, down, shares: sharesOf(trial, answer), consulted: answer?.consulted ?? [], next: new Map() }
   }
   const follow = (route: Route, down: readonly number[]): Route => {
-    const site = down.find((one) => route.consulted.includes(one) && !route.down.includes(one))
+    const site = down.find((lostSite) => route.consulted.includes(lostSite) && !route.down.includes(lostSite))
     if (site === undefined) return route
     return follow(
       route.next.getOrInsertComputed(site, () => routeOf(route.of, withSite(route.down, site))),
@@ -163,7 +168,12 @@ function withoutSpill({ trial, weighed, limits, lost }: Asked): Tightest {
   const addLoad = (loads: Float64Array, { of, shares }: Route, sign: number): void => {
     for (const [site, share] of shares) loads[site]! += sign * share * of.share
   }
-  let tightest: Tightest = { load: Number.POSITIVE_INFINITY, down: [], isWeighed: weighed.length > 1, spills: false }
+  let tightest: TightestLoss = {
+    load: Number.POSITIVE_INFINITY,
+    down: [],
+    isWeighed: weighed.length > 1,
+    spills: false,
+  }
   const visit = (down: readonly number[], routes: readonly Route[], loads: Float64Array, from: number): void => {
     for (const site of trial.sites) {
       const load = limits[site]! / loads[site]!

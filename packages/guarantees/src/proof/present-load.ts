@@ -2,13 +2,13 @@ import type { Configuration, Site } from '@windrose/config'
 import { healthOf, presentResult, Verdict } from '@windrose/steering'
 import type { Dependants } from '../loss/dependants.ts'
 import type { PredictedConfiguration } from '../loss/dependency-index.ts'
-import { findOverloads, findPossibleOverload, limitsOf, type Overload } from '../loss/find-overloads.ts'
-import { bestLeft, choicesOf, type Flow } from '../loss/flows.ts'
+import { findOverloads, findPossibleOverload, type Overload, siteLoadLimits } from '../loss/find-overloads.ts'
+import { bestLeft, type Flow, findSiteChoices } from '../loss/flows.ts'
+import { formatOverload, formatPossibleOverload } from '../loss/format-overload.ts'
 import { NO_LOSS } from '../loss/loss.ts'
 import { LossPredictor, type PredictedState } from '../loss/loss-predictor.ts'
 import { divideLoads } from '../loss/measured-load.ts'
-import { formatOverload, formatPossibleOverload } from '../loss/print-overload.ts'
-import { formatState } from './print-breach.ts'
+import { formatLossCondition } from './describe-breach.ts'
 import { type GuaranteeProof, type Room, underLoad } from './proof.ts'
 import { listLosses } from './search.ts'
 
@@ -33,7 +33,7 @@ export function underPresentLoad(
   steps: number = STEPS_MAX,
 ): readonly GuaranteeProof[] {
   const predictor = new LossPredictor(configuration, state)
-  const guarantees = new Map(configuration.guarantees?.map((one) => [one.name, one]))
+  const guarantees = new Map(configuration.guarantees?.map((guarantee) => [guarantee.name, guarantee]))
   const allDown = findDownSites(configuration, state)
   const claims = proofs.flatMap((proof) =>
     (proof.result === 'broken' ? [] : proof.rooms).map((room): Claim => {
@@ -68,7 +68,7 @@ function searchOverloads(
   const breaches = new Map<GuaranteeProof, string>()
   const doubts = new Map<GuaranteeProof, string>()
   const most = claims.reduce((max, { allowed }) => Math.max(max, allowed), -1)
-  const limits = limitsOf(sites)
+  const limits = siteLoadLimits(sites)
   if (hasAmpleRoom(flows, limits, most)) return { breaches, doubts, tried: most }
   const serving = new Set(flows.flatMap(({ choices }) => choices.flat(2)))
   const largest = [...serving].sort((a, b) => limits[b]! - limits[a]! || a - b)
@@ -77,7 +77,7 @@ function searchOverloads(
   const catcher = ({ flows: stuck, sites: full }: Overload, lost: readonly number[]): ((room: Room) => boolean) => {
     const loaded = new Set(stuck.flatMap(({ users }) => users.flat()))
     const isCaught = (dependants: Dependants): boolean => {
-      const left = bestLeft(choicesOf(dependants, health, NO_LOSS), lost)
+      const left = bestLeft(findSiteChoices(dependants, health, NO_LOSS), lost)
       return loaded.has(dependants) || (left.length > 0 && left.every((site) => full.includes(sites[site]!.name)))
     }
     return (room) =>
@@ -90,7 +90,7 @@ function searchOverloads(
     flows.every(
       ({ users, choices }) =>
         !choices.flat(2).some((site) => full.includes(sites[site]!.name)) ||
-        users.flat().every((one) => one.service.name === service),
+        users.flat().every((user) => user.service.name === service),
     )
 
   let open = claims
@@ -108,7 +108,7 @@ function searchOverloads(
       left -= open.length
       for (const { proof, room, down } of open) {
         if (found.has(proof) || !isCaught(room) || (overload === possible && isSummed(room, overload))) continue
-        const when = formatState([...down, ...lost.map((site) => sites[site]!.name)])
+        const when = formatLossCondition([...down, ...lost.map((site) => sites[site]!.name)])
         const what = overload === possible ? formatPossibleOverload(overload) : formatOverload(overload)
         found.set(proof, `at the present load of all services, for ${room.service} ${when}: ${what}`)
       }

@@ -60,7 +60,7 @@ export function isTooSmall(room: Room, load: number): boolean {
 const ROUNDING = 1e-9
 
 /** An error for each broken guarantee and a warning for each unproven one, at its line. */
-export function problemsOf(proofs: readonly GuaranteeProof[]): Problem[] {
+export function proofProblems(proofs: readonly GuaranteeProof[]): Problem[] {
   return proofs.flatMap(({ name, at, result, message, hint }): Problem[] => {
     if (result === 'proven') return []
     const rest = { ...at, ...(hint === undefined ? {} : { hint }) }

@@ -1,6 +1,6 @@
 import type { Configuration, Guarantee } from '@windrose/config'
 import type { ClientMap } from '@windrose/steering'
-import { Clients } from './clients.ts'
+import { ClientFinder } from './clients.ts'
 import type { GuaranteeProof } from './proof.ts'
 import { proveGuarantees } from './prove.ts'
 
@@ -16,11 +16,11 @@ export interface ProvenFiles {
  */
 export function proveChange(before: ProvenFiles | undefined, after: ProvenFiles): readonly GuaranteeProof[] {
   const known = new Map<Guarantee, ReadonlySet<string>>()
-  let clients: Clients | undefined
+  let clients: ClientFinder | undefined
   const excuse = (guarantee: Guarantee, service: string): string | undefined => {
     if (before !== undefined && !known.has(guarantee)) {
-      const findClients = (): Clients => {
-        clients ??= new Clients(before.configuration, before.maps)
+      const findClients = (): ClientFinder => {
+        clients ??= new ClientFinder(before.configuration, before.maps)
         return clients
       }
       known.set(guarantee, findBreakers(before, guarantee, findClients))
@@ -34,9 +34,9 @@ export function proveChange(before: ProvenFiles | undefined, after: ProvenFiles)
 function findBreakers(
   { configuration, maps }: ProvenFiles,
   guarantee: Guarantee,
-  findClients: () => Clients,
+  findClients: () => ClientFinder,
 ): ReadonlySet<string> {
-  const same = configuration.guarantees?.find((one) => keyOf(one) === keyOf(guarantee))
+  const same = configuration.guarantees?.find((candidate) => guaranteeKey(candidate) === guaranteeKey(guarantee))
   const services = new Set<string>()
   const excuse = (_: Guarantee, service: string): undefined => void services.add(service)
   if (same !== undefined) proveGuarantees({ ...configuration, guarantees: [same] }, maps, { excuse, findClients })
@@ -47,6 +47,6 @@ function findBreakers(
  * A key that identifies a guarantee across changes. The name would not do, because it is a position in a list. The text alone would miss a
  * named area that has changed.
  */
-function keyOf({ team, text, clients }: Guarantee): string {
+function guaranteeKey({ team, text, clients }: Guarantee): string {
   return JSON.stringify([team, text, clients])
 }

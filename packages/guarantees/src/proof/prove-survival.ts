@@ -2,7 +2,7 @@ import type { ClientClass, Endpoint, Service } from '@windrose/steering'
 import { type Dependants, listDependants } from '../loss/dependants.ts'
 import { findUnnoticed, findUnserved, type LossState, listReliedOn } from '../loss/find-unserved.ts'
 import type { Loss } from '../loss/loss.ts'
-import type { Group } from './clients.ts'
+import type { GuaranteeGroup } from './clients.ts'
 import { type Breach, searchLosses } from './search.ts'
 
 /** Whether clients get healthy addresses after any loss of up to `lost` sites, and what keeps that from being proven. */
@@ -16,7 +16,12 @@ export interface Survival {
  * Proves that these clients keep a healthy address after any loss of up to `lost` sites. Spill and trickle only add sites that are up, so
  * they cannot break this.
  */
-export function proveSurvival(service: Service, groups: readonly Group[], state: LossState, lost: number): Survival {
+export function proveSurvival(
+  service: Service,
+  groups: readonly GuaranteeGroup[],
+  state: LossState,
+  lost: number,
+): Survival {
   const all = dependantsOf(service, groups)
   const { isChecked } = state
   /** Loses the sites that clients rely on one after the other, and those with a risky pool. */
@@ -48,7 +53,7 @@ export function proveSurvival(service: Service, groups: readonly Group[], state:
 }
 
 /** These clients, split by the fences of a service. */
-export function dependantsOf(service: Service, groups: readonly Group[]): readonly Dependants[] {
+export function dependantsOf(service: Service, groups: readonly GuaranteeGroup[]): readonly Dependants[] {
   return listDependants(
     service,
     classes.getOrInsertComputed(groups, () => groups.map(({ client }) => client)),
@@ -56,4 +61,4 @@ export function dependantsOf(service: Service, groups: readonly Group[]): readon
 }
 
 /** The client classes of each list of groups. The same list is returned each time, so that it is split by areas only once. */
-const classes = new WeakMap<readonly Group[], readonly ClientClass[]>()
+const classes = new WeakMap<readonly GuaranteeGroup[], readonly ClientClass[]>()

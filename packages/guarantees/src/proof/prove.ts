@@ -5,15 +5,15 @@ import type { Dependants } from '../loss/dependants.ts'
 import { noticesFailure } from '../loss/loss.ts'
 import { MODEL } from '../model/model.ts'
 import type { ProofCase } from '../model/row.ts'
-import { leafPools, shapeOf, treeOf, withFilledPools, withReachedMinimums } from '../pools.ts'
-import { Clients, type Group } from './clients.ts'
-import { measureRoom, type Tightest } from './measure-room.ts'
-import { formatState, printBreach } from './print-breach.ts'
+import { leafPools, serviceShapeKey, serviceTree, withFilledPools, withReachedMinimums } from '../pools.ts'
+import { ClientFinder, type GuaranteeGroup } from './clients.ts'
+import { describeBreach, formatLossCondition } from './describe-breach.ts'
+import { measureRoom, type TightestLoss } from './measure-room.ts'
 import { type GuaranteeProof, isTooSmall, type Room, underLoad } from './proof.ts'
 import { proveSites } from './prove-sites.ts'
 import { dependantsOf, proveSurvival, type Survival } from './prove-survival.ts'
 import type { Breach } from './search.ts'
-import { type Ground, TooLarge, Trial } from './trial.ts'
+import { type ProofContext, ServiceTrial, TooLarge } from './trial.ts'
 
 /** The most decisions for one guarantee, and for all together. */
 const STEPS_MAX = 500_000
@@ -31,18 +31,18 @@ export interface ProofOptions {
   /** Is asked about each service that breaks a guarantee. If it returns a reason, that service only leaves the guarantee unproven. */
   readonly excuse?: (guarantee: Guarantee, service: string) => string | undefined
   /** Gives the client finder, so that several proofs of one configuration can share the walk over the addresses. */
-  readonly findClients?: () => Clients
+  readonly findClients?: () => ClientFinder
 }
 
 /** Proves each guarantee of a configuration. `maps` are its client maps. Without guarantees it costs nothing. */
 export function proveGuarantees(
   configuration: Configuration,
   maps: readonly ClientMap[],
-  { health, steps = STEPS_MAX, excuse, findClients = () => new Clients(configuration, maps) }: ProofOptions = {},
+  { health, steps = STEPS_MAX, excuse, findClients = () => new ClientFinder(configuration, maps) }: ProofOptions = {},
 ): readonly GuaranteeProof[] {
   const { guarantees = [], sites, endpoints, services } = configuration
   if (guarantees.length === 0) return []
-  let clients: Clients
+  let clients: ClientFinder
   try {
     clients = findClients()
   } catch (error) {
@@ -83,8 +83,8 @@ export function proveGuarantees(
 interface Task {
   readonly guarantee: Guarantee
   readonly configuration: Configuration
-  readonly clients: Clients
-  readonly ground: Ground
+  readonly clients: ClientFinder
+  readonly ground: ProofContext
   readonly isChecked: (row: number) => boolean
   readonly isFile: boolean
   readonly excuse: ProofOptions['excuse']
@@ -95,7 +95,7 @@ interface Finding extends Survival {
   /** Why the search says nothing. */
   readonly doubt?: string
   readonly restsOnOrder?: boolean
-  readonly tightest?: Tightest
+  readonly tightest?: TightestLoss
   /** With `tightest`: the clients of the guarantee. */
   readonly dependants?: readonly Dependants[]
 }
@@ -131,12 +131,12 @@ function proveOne(task: Task): GuaranteeProof {
       `the load stays below ${Math.round(least.load)}, the most that ${least.service} can carry ${least.when}`,
     )
   }
-  const common = { name, text, at, assumes: [...assumed].filter((one) => one !== false), rooms }
+  const common = { name, text, at, assumes: [...assumed].filter((assumption) => assumption !== false), rooms }
   if (smallest !== undefined) {
     return {
       ...common,
       result: 'broken',
-      ...printBreach(smallest.breach, guarantee, smallest.service, configuration.sites),
+      ...describeBreach(smallest.breach, guarantee, smallest.service, configuration.sites),
     }
   }
   const more = doubts.length > 1 ? ` (and ${doubts.length - 1} more)` : ''
@@ -152,19 +152,22 @@ function judgeService(
   byShape: Map<string, Finding>,
 ): { breach: Breach | undefined; doubt: string | false | undefined; room: Room | undefined; proof: ProofCase } {
   const { configuration, ground, isFile, isChecked } = task
-  const tree = treeOf(service)
+  const tree = serviceTree(service)
   const endpoints = tree.flatMap(({ pools }) => pools.flatMap((pool) => pool.endpoints))
   const tried = isFile
     ? withFilledPools(withReachedMinimums(service, configuration), configuration.endpoints.length)
     : service
   const shape =
-    shapeOf(tried, (row) => packHealth(healthOf(ground.health, row))) +
+    serviceShapeKey(tried, (row) => packHealth(healthOf(ground.health, row))) +
     endpoints.map(({ index }) => Number(isChecked(index))).join('')
   const finding = byShape.getOrInsertComputed(shape, () => proveService(task, tried))
   const { breach, tightest, restsOnOrder = false, unnoticed, dependants = [] } = finding
   const sites = [...new Set(dependants.flatMap(({ pools }) => pools.map(({ pool }) => pool.site)))]
   const names = (some: readonly number[]): string[] => some.map((site) => ground.sites[site]!.name)
-  const figureOf = ({ load, down }: Tightest): Pick<Room, 'load' | 'when'> => ({ load, when: formatState(names(down)) })
+  const figureOf = ({ load, down }: TightestLoss): Pick<Room, 'load' | 'when'> => ({
+    load,
+    when: formatLossCondition(names(down)),
+  })
   const room = Number.isFinite((tightest?.sure ?? tightest)?.load)
     ? {
         ...tightest!,
@@ -207,9 +210,9 @@ function proveService(task: Task, service: Service): Finding {
 function tryLosses(
   { guarantee: { claim, lost }, ground, isChecked }: Task,
   service: Service,
-  groups: readonly Group[],
+  groups: readonly GuaranteeGroup[],
 ): Finding {
-  const trial = new Trial(service, ground)
+  const trial = new ServiceTrial(service, ground)
   if (claim.kind !== 'survives') {
     const found = proveSites(trial, groups, claim, lost)
     return typeof found === 'string' ? { restsOnOrder: found === 'holds' } : { breach: found }

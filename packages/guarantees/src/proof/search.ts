@@ -1,9 +1,9 @@
 import type { Family } from '@windrose/steering'
-import type { Group, Member } from './clients.ts'
+import type { GroupMember, GuaranteeGroup } from './clients.ts'
 
 /** A state in which some clients do not get what is guaranteed. Sites are indexes. */
 export interface Breach {
-  readonly member: Member
+  readonly member: GroupMember
   readonly family: Family
   readonly down: readonly number[]
   readonly full: readonly number[]
@@ -12,7 +12,7 @@ export interface Breach {
 }
 
 /** Evaluates one group after one loss. If all is well, returns the sites whose loss can change the group's answers. */
-export type Evaluate<Clients = Group, Found = Breach> = (
+export type Evaluate<Clients = GuaranteeGroup, Found = Breach> = (
   group: Clients,
   down: readonly number[],
 ) => Found | { readonly consulted: readonly number[] }
@@ -66,7 +66,7 @@ export function withSite(sites: readonly number[], site: number): readonly numbe
 }
 
 /** Leaves out every site without which `breachOf` still finds a breach. */
-export function shrink(
+export function shrinkBreach(
   first: Breach,
   list: 'down' | 'full',
   breachOf: (sites: readonly number[]) => Breach | undefined,

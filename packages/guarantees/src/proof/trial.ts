@@ -10,16 +10,16 @@ import {
   type Service,
   type SiteShares,
   setHealth,
-  WHOLE,
+  WHOLE_SHARE,
 } from '@windrose/steering'
 import { cellAfter, NO_LOSS } from '../loss/loss.ts'
-import { leafPools, treeOf } from '../pools.ts'
+import { leafPools, serviceTree } from '../pools.ts'
 
 /** Thrown when a proof has used up its steps. */
 export class TooLarge extends Error {}
 
 /** What all trials of a proof share. */
-export interface Ground {
+export interface ProofContext {
   readonly sites: readonly Site[]
   /** The health before any loss. One view is enough: whatever a client's view shows is one of the states that are tried. */
   readonly health: HealthTable
@@ -44,13 +44,13 @@ export interface TrialAnswer {
 }
 
 /** Asks `decide()` what one service answers while some sites are down or full. */
-export class Trial {
+export class ServiceTrial {
   readonly service: Service
   /** The sites that have a pool. */
   readonly sites: readonly number[]
   /** The sites from which clients may spill. */
   readonly limited: readonly number[]
-  readonly ground: Ground
+  readonly ground: ProofContext
   /** The state before any loss. */
   readonly health: HealthTable
   readonly #families: readonly Family[]
@@ -61,14 +61,16 @@ export class Trial {
   readonly #siteOf = new Map<number, number>()
   readonly #rowsAt = new Map<number, number[]>()
 
-  constructor(service: Service, ground: Ground) {
+  constructor(service: Service, ground: ProofContext) {
     const pools = leafPools(service)
     for (const { site, endpoints } of pools) {
       this.#rowsAt.set(site, [...new Set([...(this.#rowsAt.get(site) ?? []), ...endpoints.map(({ index }) => index)])])
       for (const { index } of endpoints) this.#siteOf.set(index, site)
     }
     const kinds = new Set(pools.flatMap(({ endpoints }) => endpoints.map(({ kind }) => kind)))
-    const spilling = treeOf(service).flatMap((one) => (one.capacity === true ? one.pools.map(({ site }) => site) : []))
+    const spilling = serviceTree(service).flatMap((member) =>
+      member.capacity === true ? member.pools.map(({ site }) => site) : [],
+    )
     const { health } = ground
     this.service = service
     this.ground = ground
@@ -80,7 +82,7 @@ export class Trial {
       this.#rowsAt
         .values()
         .some((rows) => rows.some((row) => !isSameState(healthOf(health, row), healthOf(health, rows[0]!))))
-    this.#consultsAll = treeOf(service).some(
+    this.#consultsAll = serviceTree(service).some(
       ({ missingFamily, pools: own }) =>
         missingFamily === 'same_site' && (isUneven || own.some(({ nested, isLastResort }) => nested && !isLastResort)),
     )
@@ -114,8 +116,8 @@ export class Trial {
   }
 
   #sharesOf({ sites, part }: Fullness): SiteShares {
-    const keeps = new Uint16Array(this.ground.sites.length).fill(WHOLE)
-    for (const site of sites) keeps[site] = part * WHOLE
+    const keeps = new Uint16Array(this.ground.sites.length).fill(WHOLE_SHARE)
+    for (const site of sites) keeps[site] = part * WHOLE_SHARE
     return { keeps, takes: keeps }
   }
 

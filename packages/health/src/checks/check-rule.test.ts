@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { isUpState, TargetState } from '../target-state.ts'
-import { allOf, type CheckGroup, type CheckLeaf, type CheckRule, evaluateRule, leavesOf } from './check-rule.ts'
+import { allChecksRule, type CheckGroup, type CheckLeaf, type CheckRule, evaluateRule, leavesOf } from './check-rule.ts'
 
 const STATES = { U: TargetState.up, D: TargetState.down, F: TargetState.failing, '?': TargetState.none } as const
 type Letter = keyof typeof STATES
@@ -57,7 +57,7 @@ test('a check that improves never makes the endpoint worse', async () => {
   const letter = fc.constantFrom(...ranks)
   await fc.assert(
     fc.property(rules, fc.tuple(letter, letter, letter), fc.nat(2), (rule, letters, at) => {
-      const better = letters.map((one, i) => (i === at ? ranks[Math.min(3, ranks.indexOf(one) + 1)]! : one))
+      const better = letters.map((letter, i) => (i === at ? ranks[Math.min(3, ranks.indexOf(letter) + 1)]! : letter))
       const before = evaluate(rule, letters.join(''))
       const after = evaluate(rule, better.join(''))
       expect(ranks.indexOf(after)).toBeGreaterThanOrEqual(ranks.indexOf(before))
@@ -66,7 +66,7 @@ test('a check that improves never makes the endpoint worse', async () => {
 })
 
 test('a plain list is a rule in which all must be up, and its checks are listed in the order of the file', () => {
-  const rule = allOf([
+  const rule = allChecksRule([
     { check: 'http', target: '1' },
     { check: 'tcp', target: '2' },
   ])

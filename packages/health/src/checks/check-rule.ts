@@ -29,7 +29,7 @@ export interface CheckGroup {
 }
 
 /** The rule for a plain list of checks: all must be up. */
-export function allOf(checks: readonly { readonly check: string; readonly target: string }[]): CheckRule {
+export function allChecksRule(checks: readonly { readonly check: string; readonly target: string }[]): CheckRule {
   const of = checks.map((leaf): CheckLeaf => ({ kind: 'check', ...leaf, critical: false, observe: false }))
   return { kind: 'group', word: 'all', least: of.length, of }
 }
@@ -53,7 +53,7 @@ export function isUnready(rule: CheckRule | undefined): boolean {
 export function leavesOf(rule: CheckRule): readonly CheckLeaf[] {
   if (rule.kind === 'check') return [rule]
   // Most rules are plain lists, and a status reads that of every endpoint.
-  return rule.of.every((one) => one.kind === 'check') ? rule.of : rule.of.flatMap(leavesOf)
+  return rule.of.every((member) => member.kind === 'check') ? rule.of : rule.of.flatMap(leavesOf)
 }
 
 /** The same rule with other leaves. */

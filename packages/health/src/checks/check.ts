@@ -65,7 +65,9 @@ export function defaultTimeoutMs(intervalMs: number): number {
 
 /** The names of the checks that say which vantages count, and so never lower a rank. Checks that differ in this may share a target. */
 export function findLenientChecks(checks: readonly Check[]): ReadonlySet<string> {
-  return new Set(checks.flatMap((one) => (one.isAnyVantageEnough || one.vantages !== undefined ? one.name : [])))
+  return new Set(
+    checks.flatMap((check) => (check.isAnyVantageEnough || check.vantages !== undefined ? check.name : [])),
+  )
 }
 
 /** Whether a new connection of a check takes a TLS handshake. */

@@ -128,7 +128,7 @@ export function readDetails(packed: unknown, count: number): DetailLookup {
     for (const position of listOf(positions)) if (typeof position === 'number') reasonOf[position] = published.length
   }
   const latencies = listOf(latency)
-  const loadOf = new Map(listOf(loads).map((one) => [listOf(one)[0], readLoad(listOf(one)[1])]))
+  const loadOf = new Map(listOf(loads).map((entry) => [listOf(entry)[0], readLoad(listOf(entry)[1])]))
   return (position) => {
     const known = published[(reasonOf[position] ?? 0) - 1]
     if (known === undefined) return undefined

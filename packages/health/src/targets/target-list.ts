@@ -17,7 +17,7 @@ export interface TargetIds {
 }
 
 /** Makes the list that all servers agree on: the ids sorted, without duplicates, and their hash. */
-export function listTargets(ids: Iterable<string>): TargetList {
+export function createTargetList(ids: Iterable<string>): TargetList {
   const sorted = [...new Set(ids)].sort()
   return { hash: hash('sha256', sorted.join(), 'hex').slice(0, 16), ids: sorted }
 }

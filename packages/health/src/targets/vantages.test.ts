@@ -1,4 +1,4 @@
-import { hasFamily } from './vantages.ts'
+import { reachesFamily } from './vantages.ts'
 
 test.each([
   ['2001:db8::1', '2001:db8::2', true],
@@ -7,5 +7,5 @@ test.each([
   ['192.0.2.1', '2001:db8::2', false],
   ['fd00::1', '192.0.2.2', false],
 ])('whether a process that has reached %s has the address family of %s', (reached, other, expected) => {
-  expect(hasFamily(Uint8Array.of(1, 0), [{ address: reached }, { address: other }], 1)).toBe(expected)
+  expect(reachesFamily(Uint8Array.of(1, 0), [{ address: reached }, { address: other }], 1)).toBe(expected)
 })

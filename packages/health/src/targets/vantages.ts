@@ -11,7 +11,7 @@ export function mayVote(vantage: string, { vantages = 'all' }: Pick<Check, 'vant
  * Whether the process with these states seems to have the address family of a target. It proves that it has IPv6 by reaching any
  * such target. It is assumed to have IPv4, unless only IPv6 has worked.
  */
-export function hasFamily(states: Uint8Array, targets: readonly ProbeTarget[], position: number): boolean {
+export function reachesFamily(states: Uint8Array, targets: readonly ProbeTarget[], position: number): boolean {
   let known = REACHED.get(states)
   if (known?.targets !== targets) {
     known = { targets, families: new Set(targets.filter((_, i) => states[i]! > TargetState.none).map(familyOf)) }

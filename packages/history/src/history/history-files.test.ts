@@ -42,7 +42,7 @@ async function read(files: HistoryFiles, range = ALWAYS): Promise<readonly numbe
 
 test('events within a time range are read newest first, across days, kinds and restarts', async () => {
   const files = new HistoryFiles(server, folder)
-  for (const one of [line(1, NOON - DAY), line(2), line(3, NOON + 3, 'y'), line(4)]) files.add(one)
+  for (const entry of [line(1, NOON - DAY), line(2), line(3, NOON + 3, 'y'), line(4)]) files.add(entry)
   expect(await read(files)).toEqual([4, 2, 1])
   const next = new HistoryFiles(server, folder)
   next.add(line(5))

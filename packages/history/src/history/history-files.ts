@@ -52,7 +52,7 @@ export class HistoryFiles {
 
   add<Line extends HistoryLine>(line: Line): void {
     for (const onAdded of this.#followers) onAdded(line)
-    const day = dayOf(line.at)
+    const day = utcDayOf(line.at)
     const lines = this.#waiting.get(day) ?? []
     const text = JSON.stringify(line)
     // Limits the memory if the disk hangs for minutes.
@@ -71,7 +71,7 @@ export class HistoryFiles {
     const slice = new TimeSlice(clock, signal)
     const start = `{"kind":${JSON.stringify(kind)},`
     for (const day of (await this.#days()).reverse()) {
-      if (day < dayOf(from) || day > dayOf(to)) continue
+      if (day < utcDayOf(from) || day > utcDayOf(to)) continue
       for (const text of linesBackwards(await this.#readDay(day), start)) {
         if (slice.isOver) await slice.next()
         const line = readLine<Line>(text)
@@ -94,7 +94,7 @@ export class HistoryFiles {
   /** Whether a day since this time has run out of room, so that events may be missing. */
   async isFullSince(timeMs: number): Promise<boolean> {
     await this.#writing
-    const days = (await this.#days()).filter((day) => day >= dayOf(timeMs))
+    const days = (await this.#days()).filter((day) => day >= utcDayOf(timeMs))
     const { disk } = this.#server.host
     const files = await Promise.all(days.map((day) => disk.stat(this.#fileOf(day)).catch(() => undefined)))
     return files.some((file) => file !== undefined && file.size > 0.98 * this.#dayOctets)
@@ -221,7 +221,7 @@ const DAMAGED = /\0|(?:^|\n)[^{\n]/
 const DURABLE = /^\{"kind":"told",/
 
 /** The date of a time in UTC, which names the file of that day. */
-export function dayOf(timeMs: number): string {
+export function utcDayOf(timeMs: number): string {
   return new Date(Math.max(0, Math.min(timeMs, 8e15))).toISOString().slice(0, 10)
 }
 

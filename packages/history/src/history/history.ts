@@ -1,17 +1,17 @@
 import type { ActionBody, SourceChangeBody, TransitionBody } from '@windrose/api'
 import type { LoggedTransition, Server } from '@windrose/core'
-import { formatTime, printOverride } from '@windrose/core'
-import { resolvedWords } from '@windrose/messages'
+import { formatTime, toOverrideBody } from '@windrose/core'
+import { formatResolved } from '@windrose/messages'
 import { upgradeProblemLine } from '@windrose/migrations'
 import type { Override } from '@windrose/overrides'
 import type { SourceRegistry } from '@windrose/sources'
 import { describeListChange } from '@windrose/sources'
-import { type GrowingSet, isExpired } from '@windrose/store'
+import { isExpired, type TwoPhaseSet } from '@windrose/store'
 import { formatList } from '@windrose/text'
 import type { ChallengeLine } from './challenge-history.ts'
 import type { TimeRange } from './history-files.ts'
 import { readLoads } from './load-history.ts'
-import { type ConfigurationLine, History, type ProblemLine } from './recorder.ts'
+import { type ConfigurationLine, History, type ProblemHistoryLine } from './recorder.ts'
 import type { SourceLine } from './source-history.ts'
 
 /**
@@ -32,22 +32,22 @@ export function startHistory(server: Server, registry: SourceRegistry): History 
     return { from: from ?? week.from, to: to ?? week.to, signal }
   }
   routes.add('GET /api/v1/transitions', async ({ limit, after, ...asked }, { signal }) => {
-    if (after !== undefined) return { transitions: transitions.after(after, limit).map(printTransition) }
+    if (after !== undefined) return { transitions: transitions.after(after, limit).map(toTransitionBody) }
     const isRecent = asked.from === undefined && asked.to === undefined
     const listed = isRecent ? transitions.latest(limit) : await history.transitions(rangeOf(asked, signal), limit)
-    return { transitions: listed.map(printTransition) }
+    return { transitions: listed.map(toTransitionBody) }
   })
   routes.add('GET /api/v1/audit', async ({ limit, ...asked }, { signal }) => {
     const range = rangeOf(asked, signal)
     const configurations = await history.files.newest<ConfigurationLine>('configuration', range, limit)
-    const problems = (await history.files.newest<ProblemLine>('problem', range, limit))
+    const problems = (await history.files.newest<ProblemHistoryLine>('problem', range, limit))
       .map(upgradeProblemLine)
-      .map((line) => (line.action === 'ended' ? { ...line, message: resolvedWords(line.message) } : line))
-    const overrides = listActions(await history.overrides(range.from), host.clock.wallMs()).filter(
+      .map((line) => (line.action === 'ended' ? { ...line, message: formatResolved(line.message) } : line))
+    const overrides = listOverrideActions(await history.overrides(range.from), host.clock.wallMs()).filter(
       ({ at }) => at >= range.from && at <= range.to,
     )
     const actions = [...configurations, ...problems, ...overrides].sort((a, b) => b.at - a.at).slice(0, limit)
-    const sources = (await history.lists.files.newest<SourceLine>('source', range, limit)).map(printSourceChange)
+    const sources = (await history.lists.files.newest<SourceLine>('source', range, limit)).map(toSourceChangeBody)
     await history.challenges.poll(history.week)
     const challenges = await history.challenges.files.newest<ChallengeLine>('challenge', range, limit)
     return {
@@ -71,7 +71,7 @@ export function startHistory(server: Server, registry: SourceRegistry): History 
 const POLL_MS = 10_000
 
 /** A change of a source as the API shows it. */
-export function printSourceChange({ isLast, ...line }: SourceLine): SourceChangeBody {
+export function toSourceChangeBody({ isLast, ...line }: SourceLine): SourceChangeBody {
   const { at, service, site, source, by, added } = line
   const removed = line.removed.map(([address]) => address)
   const reweighted = line.reweighted.map(([address]) => address)
@@ -92,25 +92,28 @@ interface AskedRange {
 type OverrideAction = Omit<ActionBody & { readonly kind: 'override' }, 'at'> & { readonly at: number }
 
 /** All actions on overrides, unsorted. */
-export function listActions({ made, cleared }: GrowingSet<Override>, timeMs: number): readonly OverrideAction[] {
-  return [...made.values()].flatMap((one): OverrideAction[] => {
-    const action = { kind: 'override', override: printOverride(one) } as const
-    const clearing = cleared.get(one.id)
-    const { startsAt, expiresAt } = one
+export function listOverrideActions(
+  { made, cleared }: TwoPhaseSet<Override>,
+  timeMs: number,
+): readonly OverrideAction[] {
+  return [...made.values()].flatMap((override): OverrideAction[] => {
+    const action = { kind: 'override', override: toOverrideBody(override) } as const
+    const clearing = cleared.get(override.id)
+    const { startsAt, expiresAt } = override
     const over = clearing?.at ?? timeMs
     return [
-      { ...action, action: 'made', by: one.author, at: one.createdAt },
+      { ...action, action: 'made', by: override.author, at: override.createdAt },
       ...(startsAt !== undefined && startsAt <= over
         ? [{ ...action, action: 'began', by: '', at: startsAt } as const]
         : []),
       ...(clearing === undefined ? [] : [{ ...action, action: 'cleared', by: clearing.by, at: clearing.at } as const]),
-      ...(clearing === undefined && isExpired(one, timeMs)
+      ...(clearing === undefined && isExpired(override, timeMs)
         ? [{ ...action, action: 'expired', by: '', at: expiresAt! } as const]
         : []),
     ]
   })
 }
 
-function printTransition({ at, ...transition }: LoggedTransition): TransitionBody {
+function toTransitionBody({ at, ...transition }: LoggedTransition): TransitionBody {
   return { ...transition, at: formatTime(at) }
 }

@@ -1,6 +1,6 @@
 import { ALERT_ENDS, type FleetSet, isAlertDrain } from '@windrose/fleet'
-import { movedTo, type Override } from '@windrose/overrides'
-import { type Clearing, type GrowingSet, isCleared, isExpired, mergeSets } from '@windrose/store'
+import { type Override, withTarget } from '@windrose/overrides'
+import { type Clearing, isCleared, isExpired, mergeSets, type TwoPhaseSet } from '@windrose/store'
 import { formatOverrideTarget, type OverrideTarget } from '@windrose/text'
 import type { HistoryFiles, HistoryLine, TimeRange } from './history-files.ts'
 import { Quota } from './quota.ts'
@@ -22,7 +22,7 @@ export class OverrideHistory {
   readonly #daily = new Quota(DAY_MS)
   /** The ids of drains that had no room. Their ends need none. */
   readonly #unrecorded = new Set<string>()
-  #known: GrowingSet<Override>
+  #known: TwoPhaseSet<Override>
   /** By id: the day and the targets of the last line of the kind `renamed`. */
   #renamed: ReadonlyMap<string, string> = new Map()
 
@@ -51,7 +51,7 @@ export class OverrideHistory {
   }
 
   /** The overrides of a week, also those that servers have already forgotten. */
-  async read(week: TimeRange): Promise<GrowingSet<Override>> {
+  async read(week: TimeRange): Promise<TwoPhaseSet<Override>> {
     const made = new Map<string, Override>()
     const cleared = new Map<string, Clearing>()
     for await (const { override } of this.#files.read<OverrideLine>('override', week)) made.set(override.id, override)
@@ -71,9 +71,9 @@ export class OverrideHistory {
     const renamed = new Map<string, readonly OverrideTarget[]>()
     for await (const { id, targets } of this.#files.read<RenamedLine>('renamed', { from: at - DAY_MS, to: at }))
       if (!renamed.has(id)) renamed.set(id, targets)
-    return overrides.flatMap((one) => {
-      const targets = renamed.get(one.id) ?? []
-      return targets.length === 0 ? one : targets.map((target) => movedTo(one, target))
+    return overrides.flatMap((override) => {
+      const targets = renamed.get(override.id) ?? []
+      return targets.length === 0 ? override : targets.map((target) => withTarget(override, target))
     })
   }
 
@@ -81,7 +81,7 @@ export class OverrideHistory {
   #pollRenamed(at: number): void {
     const shown = this.#overrides.inForce.filter(({ id, made }) => made !== undefined || this.#renamed.has(id))
     const renamed = new Map<string, string>()
-    for (const [id, some] of Map.groupBy(shown, (one) => one.id)) {
+    for (const [id, some] of Map.groupBy(shown, (override) => override.id)) {
       const targets = some.some(({ made }) => made !== undefined) ? some.map(({ target }) => target) : []
       const text = [Math.floor(at / DAY_MS), ...targets.map(formatOverrideTarget)].join(' ')
       if (text !== this.#renamed.get(id)) this.#files.add({ kind: 'renamed', at, id, targets } satisfies RenamedLine)

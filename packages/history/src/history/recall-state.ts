@@ -3,7 +3,7 @@ import { formatTime, VERDICT_WORDS } from '@windrose/core'
 import { FILES_FORMAT } from '@windrose/migrations'
 import type { Verdict } from '@windrose/steering'
 import { listInForce } from '@windrose/store'
-import { type PastState, presentState } from '@windrose/what-if'
+import { capturePresentState, type PastState } from '@windrose/what-if'
 import type { TimeRange } from './history-files.ts'
 import type { History } from './recorder.ts'
 
@@ -14,7 +14,7 @@ export async function recallState(
   at: number,
   signal: AbortSignal,
 ): Promise<PastState> {
-  const present = presentState(served.current, fleet, at)
+  const present = capturePresentState(served.current, fleet, at)
   const { made, cleared } = await history.overrides()
   const clearedThen = new Map(cleared.entries().filter(([, clearing]) => clearing.at <= at))
   const madeThen = new Map(made.entries().filter(([, override]) => override.createdAt <= at))

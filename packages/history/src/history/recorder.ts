@@ -7,10 +7,10 @@ import { FILES_FORMAT } from '@windrose/migrations'
 import type { Override } from '@windrose/overrides'
 import type { Compiled, FinishedReload } from '@windrose/snapshot'
 import type { SourceRegistry } from '@windrose/sources'
-import type { GrowingSet } from '@windrose/store'
+import type { TwoPhaseSet } from '@windrose/store'
 import { ChallengeHistory } from './challenge-history.ts'
 import { affectedServices, describeChanges } from './describe-changes.ts'
-import { dayOf, HistoryFiles, type HistoryLine, type TimeRange, WEEK_MS } from './history-files.ts'
+import { HistoryFiles, type HistoryLine, type TimeRange, utcDayOf, WEEK_MS } from './history-files.ts'
 import { KeptConfigurations } from './kept-configurations.ts'
 import { LoadGatherer } from './load-history.ts'
 import { OverrideHistory } from './override-history.ts'
@@ -37,7 +37,7 @@ export interface ConfigurationLine extends HistoryLine {
 type TransitionLine = HistoryLine & LoggedTransition & { readonly kind: 'transition' }
 
 /** A problem of `windrose status` that began or ended. */
-export interface ProblemLine extends HistoryLine, Pick<FleetProblem, 'level' | 'subject' | 'message'> {
+export interface ProblemHistoryLine extends HistoryLine, Pick<FleetProblem, 'level' | 'subject' | 'message'> {
   readonly kind: 'problem'
   readonly action: 'began' | 'ended'
   /** Its kind. A stored line may lack it. */
@@ -55,9 +55,9 @@ export interface ServedFiles {
 type ServedLine = HistoryLine & ServedFiles & { readonly kind: 'served' }
 
 /** The shares of clients that full sites keep and take, written when they change. */
-type SharesLine = HistoryLine & { readonly kind: 'shares'; readonly shares: SitesShares }
+type SharesLine = HistoryLine & { readonly kind: 'shares'; readonly shares: SavedSiteShares }
 /** The shares of clients that full sites keep and take, as the history stores them. */
-export type SitesShares = readonly (readonly [site: string, keeps: number, takes: number])[]
+export type SavedSiteShares = readonly (readonly [site: string, keeps: number, takes: number])[]
 
 /** The events of the last week, as this server saw them. They survive restarts. Other features add their own kinds to `files`. */
 export class History {
@@ -106,7 +106,7 @@ export class History {
     this.running.poll(this.#now())
     this.#pollShares()
     this.#pollProblems()
-    if (this.#served !== undefined && dayOf(this.#now()) !== dayOf(this.#served.at)) {
+    if (this.#served !== undefined && utcDayOf(this.#now()) !== utcDayOf(this.#served.at)) {
       this.#addServed(this.#served.revision, this.#served.contents)
     }
     for (const { kind, isAlive, vantage, name, body } of fleet.peers) {
@@ -175,13 +175,13 @@ export class History {
   }
 
   /** How full sites shared their clients at a time of the last week. */
-  async sharesAt(at: number): Promise<SitesShares> {
+  async sharesAt(at: number): Promise<SavedSiteShares> {
     const [line] = await this.files.newest<SharesLine>('shares', { from: 0, to: at }, 1)
     return line?.shares ?? []
   }
 
   /** All overrides of the week, or `since` an earlier time, including those that servers have already forgotten. */
-  async overrides(since: number = Number.POSITIVE_INFINITY): Promise<GrowingSet<Override>> {
+  async overrides(since: number = Number.POSITIVE_INFINITY): Promise<TwoPhaseSet<Override>> {
     const { from, to } = this.week
     return this.#overrides.read({ from: Math.min(from, since), to })
   }
@@ -244,7 +244,10 @@ export class History {
     const { fleet } = this.#server
     const before = this.#problems
     this.#problems = new Map(fleet.problems.all.map((problem) => [`${problem.kind} ${problem.subject}`, problem]))
-    const add = (action: ProblemLine['action'], { kind: problem, level, subject, message }: FleetProblem): void =>
+    const add = (
+      action: ProblemHistoryLine['action'],
+      { kind: problem, level, subject, message }: FleetProblem,
+    ): void =>
       this.files.add({
         kind: 'problem',
         at: this.#now(),
@@ -253,7 +256,7 @@ export class History {
         level,
         subject,
         message,
-      } satisfies ProblemLine)
+      } satisfies ProblemHistoryLine)
     for (const [key, problem] of this.#problems) if (!before.has(key)) add('began', problem)
     for (const [key, problem] of before) if (!this.#problems.has(key)) add('ended', problem)
   }

@@ -49,7 +49,7 @@ export class SourceHistory {
   /** The endpoints of sources at an earlier time, found by undoing the later changes. */
   async endpointsAt(at: number): Promise<PastEndpoints> {
     const idOf = (list: Parameters<typeof listKey>[0], address: string): string => `${listKey(list)} ${address}`
-    const endpoints = new Map(this.#registry.current.map((one) => [idOf(one, one.address), one]))
+    const endpoints = new Map(this.#registry.current.map((endpoint) => [idOf(endpoint, endpoint.address), endpoint]))
     let isPresent = true
     let isComplete = !(await this.files.isFullSince(at))
     for await (const line of this.files.read<SourceLine>('source', { from: at - (at % HOUR_MS), to: this.#now() })) {

@@ -10,7 +10,7 @@ export interface QueriesByClass {
 /** The counts of one service, as servers share and save them. */
 export interface SharedClasses {
   readonly service: string
-  /** The `fingerprint` of the client map. */
+  /** The `clientMapFingerprint` of the client map. */
   readonly map: string
   readonly classes: readonly (readonly [clientClass: number, queries: number])[]
 }
@@ -24,12 +24,12 @@ export const CLASS_COUNTS_MAX = 10_000
 const FADED = 0.05
 
 /** How much of a count is left after this time. */
-export function fading(ageMs: number): number {
+export function fadingFactor(ageMs: number): number {
   return Math.exp(-Math.max(0, ageMs) / FADING_MS)
 }
 
 /** A text that is equal for maps that give every address the same class number. A service without a map has clients that are all alike. */
-export function fingerprint(map: ClientMap | undefined): string {
+export function clientMapFingerprint(map: ClientMap | undefined): string {
   return map?.key ?? 'none'
 }
 
@@ -48,7 +48,7 @@ export class ClassCounts {
 
   /** Lets time pass, and drops the counts that no longer matter. */
   fade(elapsedMs: number): void {
-    const left = fading(elapsedMs)
+    const left = fadingFactor(elapsedMs)
     const all = [...this.#services.values()].flatMap(({ classes }) => [...classes.values()])
     const largestDropped =
       all.length > CLASS_COUNTS_MAX
@@ -83,8 +83,8 @@ export class ClassCounts {
 const indexes = new WeakMap<readonly SharedClasses[], ReadonlyMap<string, SharedClasses>>()
 
 /** Finds the counts of a service among those of another server. */
-export function classesOf(all: readonly SharedClasses[], service: string): SharedClasses | undefined {
-  const index = indexes.getOrInsertComputed(all, () => new Map(all.map((one) => [one.service, one])))
+export function findSharedClasses(all: readonly SharedClasses[], service: string): SharedClasses | undefined {
+  const index = indexes.getOrInsertComputed(all, () => new Map(all.map((counts) => [counts.service, counts])))
   return index.get(service)
 }
 
@@ -95,7 +95,7 @@ export function sumClasses(
 ): QueriesByClass | undefined {
   const counts = new Float64Array(map?.classes.length ?? 1)
   for (const [part, factor] of parts) {
-    if (part === undefined || part.map !== fingerprint(map)) continue
+    if (part === undefined || part.map !== clientMapFingerprint(map)) continue
     for (const [number, queries] of part.classes) if (number < counts.length) counts[number]! += queries * factor
   }
   const queries = counts.reduce((sum, count) => sum + count, 0)

@@ -1,6 +1,6 @@
 import { CONFIG, openFixture, type ServerFixture } from '@windrose/server/testing/server'
 import { Verdict } from '@windrose/steering'
-import { type CountedClients, presentState } from '@windrose/what-if'
+import { type CountedClients, capturePresentState } from '@windrose/what-if'
 import { ClientShares } from './client-shares.ts'
 
 /** `outer` sends the clients of fra to `hall`. */
@@ -28,7 +28,7 @@ test.each([
 ] as const)('the preview of a drain with %j moves the clients of %j', async (scope, services) => {
   const { served, fleet } = server
   const { whatIf } = server.host
-  const present = presentState(served.current, fleet, 1_800_000_000_000)
+  const present = capturePresentState(served.current, fleet, 1_800_000_000_000)
   const asked = { service: 'web', type: 'A', drain: 'fra', ...scope } as const
   const { moved } = (await whatIf.run({ kind: 'clients', present, asked })) as CountedClients
   expect(moved.filter(({ weighted }) => weighted.moved > 0).map(({ service }) => service)).toEqual(services)
@@ -51,7 +51,7 @@ test('the clients of each service are computed from its own part of the state, w
   const { services } = served.current.compiled.configuration
   for (const { name: service } of services) {
     const asked = { service, type: 'A' } as const
-    const present = presentState(served.current, fleet, now())
+    const present = capturePresentState(served.current, fleet, now())
     const { body } = (await whatIf.run({ kind: 'clients', present, asked })) as CountedClients
     expect(body).toMatchObject({ service, moved: service === 'plain' ? 0 : 1 })
     expect(await shares.of(asked)).toEqual({ ...body, loads: [] })

@@ -10,12 +10,12 @@ import { formatOverrideTarget, listCoveringTargets, percentInForce } from '@wind
 import {
   type ClientsTask,
   type CountedClients,
+  capturePresentState,
   loadsAfter,
-  presentState,
   type RecentByService,
   type WhatIfResult,
 } from '@windrose/what-if'
-import type { Traffic } from './traffic-meter.ts'
+import type { TrafficMeter } from './traffic-meter.ts'
 
 type Computed = WhatIfResult<ClientsTask>
 type Answer = ClientsBody | Exclude<Computed, CountedClients>
@@ -50,13 +50,13 @@ const KEPT_MAX = 128
 /** Computes in another thread which clients each site gets. Each result is cached until something changes. */
 export class ClientShares {
   readonly #server: Pick<Server, 'served' | 'fleet' | 'host'>
-  readonly #traffic: Pick<Traffic, 'byClass'>
+  readonly #traffic: Pick<TrafficMeter, 'byClass'>
   readonly #kept = new Map<string, Kept>()
   /** The numbers of clients in each district of a geography. */
   readonly #counted = new WeakMap<Compiled['geography'], CountedClients['counted']>()
   #mark = ''
 
-  constructor(server: Pick<Server, 'served' | 'fleet' | 'host'>, traffic: Pick<Traffic, 'byClass'>) {
+  constructor(server: Pick<Server, 'served' | 'fleet' | 'host'>, traffic: Pick<TrafficMeter, 'byClass'>) {
     this.#server = server
     this.#traffic = traffic
   }
@@ -134,7 +134,7 @@ export class ClientShares {
     // A drain moves the load of all services, if it is measured.
     const isWhole = asked.services === 'all' || (withLoads && fleet.capacity.sites(fleet.endpointIndex).length > 0)
     const recent = recentQueries(this.#traffic, isWhole ? configuration.services : [{ name: asked.service }])
-    const { measured, ...state } = presentState(
+    const { measured, ...state } = capturePresentState(
       served.current,
       fleet,
       host.clock.wallMs(),
@@ -142,7 +142,8 @@ export class ClientShares {
     )
     const { inForce, planned } = fleet.overrides
     const { from } = asked
-    const all = from === undefined ? inForce : [...inForce, ...planned].filter((one) => isInForceAt(one, from))
+    const all =
+      from === undefined ? inForce : [...inForce, ...planned].filter((override) => isInForceAt(override, from))
     const covers = this.#covers(asked)
     // The state before the drain lacks those that already have its effect.
     const overrides = all.filter((override) => !covers(override) || percentInForce([override]) !== askedPercent(asked))
@@ -168,7 +169,7 @@ export function isComputed(result: Answer): result is ClientsBody {
 
 /** The recent queries of those services that have enough of them to weigh clients by. */
 export function recentQueries(
-  traffic: Pick<Traffic, 'byClass'>,
+  traffic: Pick<TrafficMeter, 'byClass'>,
   services: readonly { readonly name: string }[],
 ): RecentByService {
   return new Map(

@@ -1,12 +1,12 @@
 import { Rtype } from '@windrose/dns'
-import { fingerprint } from './class-counts.ts'
+import { clientMapFingerprint } from './class-counts.ts'
 import { weighAskers } from './own-answers.ts'
 
 const MAP = { key: 'map', classes: [{ sites: [0] }, { sites: [1] }, { sites: [2] }] }
 const GROUPS = [MAP.classes.slice(0, 2), MAP.classes.slice(2)].flatMap((classes) =>
   ['ipv4', 'ipv6'].map((family) => ({ classes, family })),
 )
-const byClass = { map: fingerprint(MAP), classes: [...[5, 4, 1].entries()] }
+const byClass = { map: clientMapFingerprint(MAP), classes: [...[5, 4, 1].entries()] }
 
 test('clients weigh as much as their classes and their family have asked', () => {
   const byType = {

@@ -1,7 +1,7 @@
 import { Rtype } from '@windrose/dns'
 import type { ClientClass, ClientMap, Family } from '@windrose/steering'
-import { LastResult } from '@windrose/system'
-import { fingerprint, type SharedClasses } from './class-counts.ts'
+import { Memo } from '@windrose/system'
+import { clientMapFingerprint, type SharedClasses } from './class-counts.ts'
 
 /** The clients of some classes that ask for one family. */
 export interface Askers {
@@ -23,7 +23,7 @@ export function weighAskers(
 ): readonly number[] {
   const types = new Map(byType?.classes)
   const queriesOf = (classes: readonly ClientClass[]): number => {
-    if (map === undefined || byClass?.map !== fingerprint(map)) return 1
+    if (map === undefined || byClass?.map !== clientMapFingerprint(map)) return 1
     const members = MEMBERS.of(classes, [], () => new Set(classes))
     return byClass.classes.reduce((sum, [i, queries]) => (members.has(map.classes[i]!) ? sum + queries : sum), 0)
   }
@@ -33,7 +33,7 @@ export function weighAskers(
 }
 
 const TYPES: Readonly<Record<Family, number>> = { ipv4: Rtype.A, ipv6: Rtype.AAAA }
-const MEMBERS = new LastResult<ReadonlySet<ClientClass>>()
+const MEMBERS = new Memo<ReadonlySet<ClientClass>>()
 
 export function isAddressType(type: number): boolean {
   return type === TYPES.ipv4 || type === TYPES.ipv6

@@ -1,6 +1,6 @@
-import type { Report } from './report.ts'
+import type { TrafficReport } from './report.ts'
 import { queriesOf, type SharedTally } from './tally.ts'
-import type { Span } from './time-series.ts'
+import type { TrafficSpan } from './time-series.ts'
 
 /**
  * Estimates how many queries of each step were the fleet's checks of this name server. Counting them would slow down each query and
@@ -8,7 +8,7 @@ import type { Span } from './time-series.ts'
  * as evenly as the unsteered queries of the steps allow. `rateMax`, in queries a second, keeps a flood of SOA queries visible.
  */
 export function estimateOwnQueries(
-  { series, since, lists }: Report['spans'][Span],
+  { series, since, lists }: TrafficReport['spans'][TrafficSpan],
   secondsOf: (at: number) => number,
   rateMax: number,
 ): readonly number[] {

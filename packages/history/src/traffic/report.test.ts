@@ -1,7 +1,7 @@
 import { TrafficBody } from '@windrose/api/routes/traffic'
 import fc from 'fast-check'
 import { sumClasses } from './class-counts.ts'
-import { readReport } from './report.ts'
+import { readTrafficReport } from './report.ts'
 import { sumReports } from './sum-reports.ts'
 import { KEYS_OPEN } from './time-series.ts'
 
@@ -22,7 +22,7 @@ const classes = listOf(
 test('whatever another server reports, the sums are valid', async () => {
   await fc.assert(
     fc.property(fc.record({ at: time, firstAt: time, spans: orJunk(fc.record({ hour })), classes }), (body) => {
-      const report = readReport(body)
+      const report = readTrafficReport(body)
       fc.pre(report !== undefined)
       const sums = sumReports(new Map([['eu/ns2', report]]), { span: 'hour', limit: 10 }, NOW)
       expect(TrafficBody().parse(sums)).toEqual(sums)
@@ -33,7 +33,7 @@ test('whatever another server reports, the sums are valid', async () => {
 })
 
 test('a report without its times is refused', () => {
-  for (const body of [null, {}, { at: NOW }, { at: -1, firstAt: NOW }]) expect(readReport(body)).toBeUndefined()
+  for (const body of [null, {}, { at: NOW }, { at: -1, firstAt: NOW }]) expect(readTrafficReport(body)).toBeUndefined()
 })
 
 test('keys that are too long or too many, negative counts and unknown lists are left out', () => {
@@ -47,7 +47,7 @@ test('keys that are too long or too many, negative counts and unknown lists are 
     zones: many,
     later: [['a', 1]],
   }
-  expect(readReport({ at: NOW, firstAt: NOW, spans: { hour: { lists } } })?.spans.hour.lists).toEqual({
+  expect(readTrafficReport({ at: NOW, firstAt: NOW, spans: { hour: { lists } } })?.spans.hour.lists).toEqual({
     names: [['kept', 2]],
     zones: many.slice(0, KEYS_OPEN),
   })

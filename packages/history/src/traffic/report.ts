@@ -1,15 +1,15 @@
 import { fieldsOf } from '@windrose/fleet'
 import { CLASS_COUNTS_MAX, type SharedClasses } from './class-counts.ts'
 import type { Counts, SharedTally } from './tally.ts'
-import { bySpan, KEYS_OPEN, LISTS, type SavedSeries, SPANS, type Span, type Steps } from './time-series.ts'
+import { bySpan, KEYS_OPEN, type SavedSeries, SPANS, type Steps, TALLY_LISTS, type TrafficSpan } from './time-series.ts'
 
 /** What a server publishes about its queries. Times are in epoch milliseconds. */
-export interface Report {
+export interface TrafficReport {
   readonly at: number
   /** When the server counted its first query. */
   readonly firstAt: number
   readonly spans: Readonly<
-    Record<Span, { readonly series: Steps; readonly since: number; readonly lists: SharedTally }>
+    Record<TrafficSpan, { readonly series: Steps; readonly since: number; readonly lists: SharedTally }>
   >
   readonly classes: readonly SharedClasses[]
   /** When it last started after a crash, which lost the queries that it had not saved. */
@@ -17,10 +17,10 @@ export interface Report {
 }
 
 /** Reads what another process or release wrote. Whatever is malformed or beyond a limit is left out. */
-export function readReport(body: unknown): Report | undefined {
+export function readTrafficReport(body: unknown): TrafficReport | undefined {
   const { at, firstAt, spans, classes, restartedAt } = fieldsOf(body)
   if (!isAmount(at) || !isAmount(firstAt)) return undefined
-  const readSpan = (span: Span): Report['spans'][Span] => {
+  const readSpan = (span: TrafficSpan): TrafficReport['spans'][TrafficSpan] => {
     const { series, since, lists } = fieldsOf(fieldsOf(spans)[span])
     return { series: readSteps(series, span), since: isAmount(since) ? since : at, lists: readTally(lists) }
   }
@@ -43,31 +43,31 @@ export function readSeries(body: unknown): SavedSeries {
 
 /** Reads the counts by client class, and leaves out what is malformed. */
 export function readClasses(body: unknown): readonly SharedClasses[] {
-  return listOf(body, CLASS_COUNTS_MAX).flatMap((one) => {
-    const { service, map, classes } = fieldsOf(one)
+  return listOf(body, CLASS_COUNTS_MAX).flatMap((entry) => {
+    const { service, map, classes } = fieldsOf(entry)
     if (!isKey(service) || !isKey(map)) return []
-    const counts = pairsOf(classes, CLASS_COUNTS_MAX).filter(
+    const counts = readPairs(classes, CLASS_COUNTS_MAX).filter(
       (pair): pair is [number, number] => Number.isInteger(pair[0]) && isAmount(pair[0]) && isAmount(pair[1]),
     )
     return { service, map, classes: counts }
   })
 }
 
-function readSteps(body: unknown, span: Span): Steps {
+function readSteps(body: unknown, span: TrafficSpan): Steps {
   const { ms, stepMs } = SPANS[span]
-  return pairsOf(body, 2 * (ms / stepMs)).flatMap(([at, tally]) =>
+  return readPairs(body, 2 * (ms / stepMs)).flatMap(([at, tally]) =>
     isAmount(at) ? [[at, readTally(tally)] as const] : [],
   )
 }
 
 function readTally(body: unknown): SharedTally {
   const fields = fieldsOf(body)
-  const lists = [...LISTS, 'sites'].filter((list) => list in fields)
+  const lists = [...TALLY_LISTS, 'sites'].filter((list) => list in fields)
   return Object.fromEntries(lists.map((list) => [list, readCounts(fields[list])]))
 }
 
 function readCounts(body: unknown): Counts {
-  return pairsOf(body, KEYS_OPEN).filter((pair): pair is [string, number] => isKey(pair[0]) && isAmount(pair[1]))
+  return readPairs(body, KEYS_OPEN).filter((pair): pair is [string, number] => isKey(pair[0]) && isAmount(pair[1]))
 }
 
 function listOf(body: unknown, max: number): readonly unknown[] {
@@ -75,7 +75,7 @@ function listOf(body: unknown, max: number): readonly unknown[] {
 }
 
 /** The pairs in a list, at most `max`. */
-export function pairsOf(body: unknown, max: number): (readonly unknown[])[] {
+export function readPairs(body: unknown, max: number): (readonly unknown[])[] {
   return listOf(body, max).filter((pair): pair is unknown[] => Array.isArray(pair) && pair.length === 2)
 }
 

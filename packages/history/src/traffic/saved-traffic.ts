@@ -1,7 +1,7 @@
 import type { Server } from '@windrose/core'
 import type { Log, SavedContent, StateFile } from '@windrose/system'
 import type { SharedClasses } from './class-counts.ts'
-import { isAmount, pairsOf, type Report, readClasses, readReport, readSeries } from './report.ts'
+import { isAmount, readClasses, readPairs, readSeries, readTrafficReport, type TrafficReport } from './report.ts'
 import type { SavedSeries } from './time-series.ts'
 
 /** The content of the traffic file. Times are in epoch milliseconds. */
@@ -11,7 +11,7 @@ export interface SavedTraffic {
   /** The time series of this server. */
   readonly ledger: SavedSeries
   readonly classes: readonly SharedClasses[]
-  readonly others: readonly (readonly [server: string, report: Report])[]
+  readonly others: readonly (readonly [server: string, report: TrafficReport])[]
 }
 
 /** Servers whose last report is kept. Above this, the oldest reports go. */
@@ -59,8 +59,8 @@ function readSavedTraffic({ at, firstAt, ledger, classes, others }: SavedContent
     firstAt: isAmount(firstAt) ? firstAt : undefined,
     ledger: readSeries(ledger),
     classes: readClasses(classes),
-    others: pairsOf(others, SERVERS_MAX).flatMap(([server, body]) => {
-      const report = readReport(body)
+    others: readPairs(others, SERVERS_MAX).flatMap(([server, body]) => {
+      const report = readTrafficReport(body)
       return typeof server === 'string' && report !== undefined ? [[server, report] as const] : []
     }),
   }

@@ -2,9 +2,9 @@ import type { TrafficBody } from '@windrose/api'
 import { formatTime } from '@windrose/core'
 import { minOf } from '@windrose/system'
 import { estimateOwnQueries } from './own-queries.ts'
-import type { Report } from './report.ts'
-import { queriesOf, Tally, TOPS, type Top } from './tally.ts'
-import { LISTS, SPANS, type Span } from './time-series.ts'
+import type { TrafficReport } from './report.ts'
+import { QueryTally, queriesOf, TOPS, type TopList } from './tally.ts'
+import { SPANS, TALLY_LISTS, type TrafficSpan } from './time-series.ts'
 
 /** Time between two reports of a server that gets queries. */
 export const REPORT_MS = 15_000
@@ -14,8 +14,8 @@ const FRESH_MS = 2 * REPORT_MS
 export const IDLE_REPORT_MS = 300_000
 
 /** Which statistics a caller asks for. */
-export interface Asked {
-  readonly span: Span
+export interface TrafficQuery {
+  readonly span: TrafficSpan
   /** Keys of each list. */
   readonly limit: number
   /** The most queries a second that the fleet's own checks can send to one server; by default none. */
@@ -24,17 +24,17 @@ export interface Asked {
 
 /** Adds up the reports, which are by server. `now` is in epoch milliseconds. */
 export function sumReports(
-  reports: ReadonlyMap<string, Report>,
-  { span, limit, ownRateMax = 0 }: Asked,
+  reports: ReadonlyMap<string, TrafficReport>,
+  { span, limit, ownRateMax = 0 }: TrafficQuery,
   now: number,
 ): TrafficBody {
-  const sum = new Tally()
+  const sum = new QueryTally()
   const servers: string[] = []
   for (const [server, report] of reports) {
     const share = shareWithin(report, span, now)
     if (share === 0) continue
     servers.push(server)
-    sum.add(report.spans[span].lists, LISTS, share)
+    sum.add(report.spans[span].lists, TALLY_LISTS, share)
   }
   const crashes = [...reports].flatMap(([server, { restartedAt = 0 }]) =>
     Math.abs(now - restartedAt) < SPANS[span].ms ? { server, restartedAt: formatTime(restartedAt) } : [],
@@ -50,20 +50,25 @@ export function sumReports(
     queries: Math.round(queriesOf(tally)),
     ...(crashes.length > 0 && { crashes }),
     series: sumSeries([...reports.values()], span, now, ownRateMax),
-    ...(Object.fromEntries(tops) as Record<Top, (typeof tops)[number][1]>),
+    ...(Object.fromEntries(tops) as Record<TopList, (typeof tops)[number][1]>),
   }
 }
 
 /** How much of a report's lists still lies in the span: those of a server that is gone leave it evenly. */
-function shareWithin({ at, spans }: Report, span: Span, now: number): number {
+function shareWithin({ at, spans }: TrafficReport, span: TrafficSpan, now: number): number {
   if (now - at <= IDLE_REPORT_MS + FRESH_MS) return 1
   const inside = at - (now - SPANS[span].ms)
   return inside <= 0 ? 0 : Math.min(1, inside / Math.max(1, at - spans[span].since))
 }
 
-function sumSeries(reports: readonly Report[], span: Span, now: number, ownRateMax: number): TrafficBody['series'] {
+function sumSeries(
+  reports: readonly TrafficReport[],
+  span: TrafficSpan,
+  now: number,
+  ownRateMax: number,
+): TrafficBody['series'] {
   const { ms, stepMs } = SPANS[span]
-  const isFresh = ({ at }: Report): boolean => Math.abs(now - at) <= FRESH_MS
+  const isFresh = ({ at }: TrafficReport): boolean => Math.abs(now - at) <= FRESH_MS
   const firstAt = Math.min(now, minOf(reports.map((report) => report.firstAt)))
   // A step that only some servers have reported yet would look like a fall in traffic.
   const reported = Math.min(now, minOf(reports.filter(isFresh).map(({ at }) => at)))

@@ -13,27 +13,27 @@ export const TOPS = [
   'resolversWithoutSubnet',
 ] as const
 /** One of the `TOPS`. */
-export type Top = (typeof TOPS)[number]
+export type TopList = (typeof TOPS)[number]
 
 /** The name of a list in a `QueryTally`. `queries` has the one key ALL_QUERIES. */
-export type List = Top | 'sites' | 'queries'
+export type TallyList = TopList | 'sites' | 'queries'
 /** The only key of the list `queries`. */
-export const ALL = ''
+export const ALL_QUERIES = ''
 
 /** A `QueryTally` as servers share and save it. */
-export type SharedTally = Readonly<Partial<Record<List, Counts>>>
+export type SharedTally = Readonly<Partial<Record<TallyList, Counts>>>
 
 /** Queries by list and key. */
-export class Tally {
-  readonly #lists = new Map<List, Map<string, number>>()
+export class QueryTally {
+  readonly #lists = new Map<TallyList, Map<string, number>>()
 
-  count(list: List, key: string, queries: number): void {
+  count(list: TallyList, key: string, queries: number): void {
     const counts = this.#lists.get(list) ?? new Map<string, number>()
     this.#lists.set(list, counts.set(key, (counts.get(key) ?? 0) + queries))
   }
 
   /** Adds these lists of another tally, times a factor. */
-  add(other: SharedTally, lists: readonly List[], factor = 1): void {
+  add(other: SharedTally, lists: readonly TallyList[], factor = 1): void {
     for (const list of lists) for (const [key, queries] of other[list] ?? []) this.count(list, key, queries * factor)
   }
 

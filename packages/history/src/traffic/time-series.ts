@@ -1,22 +1,22 @@
 import type { TrafficBody } from '@windrose/api'
 import { minOf } from '@windrose/system'
-import { type List, type SharedTally, Tally, TOPS } from './tally.ts'
+import { QueryTally, type SharedTally, type TallyList, TOPS } from './tally.ts'
 
 const MINUTE = 60_000
 const HOUR = 60 * MINUTE
 
 /** How far statistics look back: an hour, a day or a week. */
-export type Span = TrafficBody['span']
+export type TrafficSpan = TrafficBody['span']
 
 /** How far back each span goes, the steps of its series, and the longer steps in which its lists forget. */
-export const SPANS: Readonly<Record<Span, Readonly<Record<'ms' | 'stepMs' | 'listStepMs', number>>>> = {
+export const SPANS: Readonly<Record<TrafficSpan, Readonly<Record<'ms' | 'stepMs' | 'listStepMs', number>>>> = {
   hour: { ms: HOUR, stepMs: MINUTE, listStepMs: 5 * MINUTE },
   day: { ms: 24 * HOUR, stepMs: 15 * MINUTE, listStepMs: HOUR },
   week: { ms: 168 * HOUR, stepMs: HOUR, listStepMs: 12 * HOUR },
 }
 
 /** Makes a record with a value for each span. */
-export function bySpan<T>(make: (span: Span) => T): Record<Span, T> {
+export function bySpan<T>(make: (span: TrafficSpan) => T): Record<TrafficSpan, T> {
   return { hour: make('hour'), day: make('day'), week: make('week') }
 }
 
@@ -24,7 +24,7 @@ export function bySpan<T>(make: (span: Span) => T): Record<Span, T> {
 export type Steps = readonly (readonly [at: number, tally: SharedTally])[]
 
 /** A `TimeSeries` as servers share and save it. */
-export type SavedSeries = Readonly<Record<Span, { readonly series: Steps; readonly lists: Steps }>>
+export type SavedSeries = Readonly<Record<TrafficSpan, { readonly series: Steps; readonly lists: Steps }>>
 
 /** Keys of a list that are kept of a finished step, and shared. */
 export const KEYS_KEPT = 100
@@ -32,12 +32,12 @@ export const KEYS_KEPT = 100
 export const KEYS_OPEN = 400
 
 /** The lists that a time series keeps. */
-export const LISTS: readonly List[] = ['queries', ...TOPS]
-const SERIES: readonly List[] = ['queries', 'sites']
+export const TALLY_LISTS: readonly TallyList[] = ['queries', ...TOPS]
+const SERIES: readonly TallyList[] = ['queries', 'sites']
 
 /** The queries of this server in the last hour, day and week, in bounded memory: rare keys make room for frequent ones. */
 export class TimeSeries {
-  readonly #spans: Record<Span, { series: Steps; lists: Steps }>
+  readonly #spans: Record<TrafficSpan, { series: Steps; lists: Steps }>
 
   constructor(saved?: SavedSeries) {
     this.#spans = bySpan((span) => ({ series: [], lists: [], ...saved?.[span] }))
@@ -49,17 +49,20 @@ export class TimeSeries {
       const { series, lists } = this.#spans[span]
       this.#spans[span] = {
         series: addTo(within(series, at, ms), at - (at % stepMs), tally, SERIES),
-        lists: addTo(within(lists, at, ms), at - (at % listStepMs), tally, LISTS),
+        lists: addTo(within(lists, at, ms), at - (at % listStepMs), tally, TALLY_LISTS),
       }
     })
   }
 
   /** The steps of a span that end now. Its lists are added up; `since` is when the first of them began. */
-  read(span: Span, now: number): { readonly series: Steps; readonly since: number; readonly lists: SharedTally } {
+  read(
+    span: TrafficSpan,
+    now: number,
+  ): { readonly series: Steps; readonly since: number; readonly lists: SharedTally } {
     const { ms } = SPANS[span]
     const steps = within(this.#spans[span].lists, now, ms)
-    const sum = new Tally()
-    for (const [, tally] of steps) sum.add(tally, LISTS)
+    const sum = new QueryTally()
+    for (const [, tally] of steps) sum.add(tally, TALLY_LISTS)
     const since = Math.min(now, minOf(steps.map(([at]) => at)))
     return { series: within(this.#spans[span].series, now, ms), since, lists: sum.top(KEYS_KEPT) }
   }
@@ -74,11 +77,11 @@ function within(steps: Steps, now: number, ms: number): Steps {
   return steps.filter(([at]) => Math.abs(now - at) < ms)
 }
 
-function addTo(steps: Steps, step: number, tally: SharedTally, lists: readonly List[]): Steps {
-  const sum = new Tally()
+function addTo(steps: Steps, step: number, tally: SharedTally, lists: readonly TallyList[]): Steps {
+  const sum = new QueryTally()
   const known = steps.find(([at]) => at === step)
   for (const part of [known?.[1] ?? {}, tally]) sum.add(part, lists)
-  const others = steps.filter((one) => one !== known)
+  const others = steps.filter((step) => step !== known)
   return [...(known === undefined ? others.map(finish) : others), [step, sum.top(KEYS_OPEN)]]
 }
 

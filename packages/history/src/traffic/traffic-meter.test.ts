@@ -10,7 +10,7 @@ import { SharedParts } from '../../../fleet/src/replication/entries/part-sharing
 import { QUERIES_MIN } from './class-counts.ts'
 import { REPORT_MS } from './sum-reports.ts'
 import { KEYS_KEPT } from './time-series.ts'
-import { Traffic } from './traffic-meter.ts'
+import { TrafficMeter } from './traffic-meter.ts'
 
 const MINUTE = 60_000
 const HOUR = 60 * MINUTE
@@ -57,7 +57,7 @@ function openServer(name = 'ns1', type = 'A') {
       received.set(name, { kind: 'server', vantage: 'eu', name, parts })
     },
   })
-  const traffic = new Traffic({
+  const traffic = new TrafficMeter({
     served: { current: { snapshot, compiled: { geography: { databases: [DATABASE] } } } } as never,
     host: { disk: realDisk, clock: { wallMs: () => time } },
     fleet: { parts },

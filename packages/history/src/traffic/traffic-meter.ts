@@ -3,13 +3,20 @@ import type { Server } from '@windrose/core'
 import type { SharedPart } from '@windrose/fleet'
 import type { Service } from '@windrose/steering'
 import { Value } from '@windrose/system'
-import { ClassCounts, classesOf, fading, fingerprint, type QueriesByClass, sumClasses } from './class-counts.ts'
+import {
+  ClassCounts,
+  clientMapFingerprint,
+  fadingFactor,
+  findSharedClasses,
+  type QueriesByClass,
+  sumClasses,
+} from './class-counts.ts'
 import { Countries } from './countries.ts'
-import { type Counting, Gatherer } from './gatherer.ts'
 import { type Askers, isAddressType, weighAskers } from './own-answers.ts'
-import { type Report, readReport } from './report.ts'
+import { QueryCollector, type QueryCounters } from './query-collector.ts'
+import { readTrafficReport, type TrafficReport } from './report.ts'
 import { SERVERS_MAX, TrafficFile } from './saved-traffic.ts'
-import { type Asked, IDLE_REPORT_MS, REPORT_MS, sumReports } from './sum-reports.ts'
+import { IDLE_REPORT_MS, REPORT_MS, sumReports, type TrafficQuery } from './sum-reports.ts'
 import type { SharedTally } from './tally.ts'
 import { bySpan, KEYS_OPEN, SPANS, TimeSeries } from './time-series.ts'
 import { AnswerTimes } from './traffic-metrics.ts'
@@ -19,22 +26,24 @@ export const TRAFFIC_POLL_MS = 1000
 const SAVE_MS = 60_000
 
 /** The statistics of queries: counts those of this server, shares and saves them, and adds those of the other servers. */
-export class Traffic {
+export class TrafficMeter {
   /** The times of this process alone. */
   readonly answerTimes: AnswerTimes = new AnswerTimes()
   /** The queries that were drawn at the last reading. */
-  readonly samples: Value<ReturnType<Counting['takeSamples']>> = new Value<ReturnType<Counting['takeSamples']>>([])
+  readonly samples: Value<ReturnType<QueryCounters['takeSamples']>> = new Value<
+    ReturnType<QueryCounters['takeSamples']>
+  >([])
   readonly #server: Server
   readonly #restartedAt: () => number | undefined
   readonly #file: TrafficFile
-  readonly #part: SharedPart<Report | undefined>
+  readonly #part: SharedPart<TrafficReport | undefined>
   readonly #countries: Countries
-  readonly #gatherer: Gatherer
+  readonly #gatherer: QueryCollector
   readonly #classes = new ClassCounts()
   /** The same by A and AAAA. These are neither shared nor saved. */
   readonly #types = new ClassCounts()
   /** The last report of each other server, by `vantage/name`. */
-  #others: Map<string, Report>
+  #others: Map<string, TrafficReport>
   #series: TimeSeries
   /** What this process has recorded before its first save. */
   #unsaved: (readonly [at: number, tally: SharedTally])[] | undefined = []
@@ -54,16 +63,16 @@ export class Traffic {
     this.#restartedAt = restartedAt
     this.#file = new TrafficFile(server)
     this.#countries = new Countries(host.disk, () => served.current.compiled.geography)
-    this.#gatherer = new Gatherer((address) => this.#countries.of(address))
+    this.#gatherer = new QueryCollector((address) => this.#countries.of(address))
     this.#recordedAt = this.#fadedAt = this.#savedAt = now
     const saved = this.#file.load()
     this.#series = new TimeSeries(saved?.ledger)
     this.#firstAt = saved?.firstAt
     this.#others = new Map(saved?.others)
-    this.#part = fleet.parts.share('traffic', { read: readReport })
+    this.#part = fleet.parts.share('traffic', { read: readTrafficReport })
     for (const { service, map, classes } of saved?.classes ?? []) {
       for (const [number, queries] of classes)
-        this.#classes.add(service, map, number, queries * fading(now - saved!.at))
+        this.#classes.add(service, map, number, queries * fadingFactor(now - saved!.at))
     }
   }
 
@@ -88,7 +97,7 @@ export class Traffic {
   }
 
   /** The queries of all servers, with at most `limit` keys in each list. */
-  read(asked: Asked): TrafficBody {
+  read(asked: TrafficQuery): TrafficBody {
     const now = this.#server.host.clock.wallMs()
     const counting = this.#server.answering.current
     if (counting !== undefined && now - this.#recordedAt >= TRAFFIC_POLL_MS) this.#record(counting, now)
@@ -103,7 +112,7 @@ export class Traffic {
     const now = this.#server.host.clock.wallMs()
     const others = this.#othersAt(now)
       .values()
-      .map(({ at, classes }) => [classesOf(classes, service), fading(now - at)] as const)
+      .map(({ at, classes }) => [findSharedClasses(classes, service), fadingFactor(now - at)] as const)
       .toArray()
     const parts = [[this.#classes.of(service), 1] as const, ...others]
     // Callers ask for thousands of services in a row, and most have no queries.
@@ -130,20 +139,20 @@ export class Traffic {
     if (this.#changedAt > 0) await this.#save(now)
   }
 
-  #takeSamples(counting: Counting): void {
+  #takeSamples(counting: QueryCounters): void {
     this.samples.set(counting.takeSamples())
     for (const sample of this.samples.current) {
       const { service, map, clientClass, qtype, weight, tookMs } = sample
       this.#gatherer.addSample(sample)
       this.answerTimes.observe(tookMs, weight)
       if (service === undefined) continue
-      this.#classes.add(service, fingerprint(map), clientClass, weight)
+      this.#classes.add(service, clientMapFingerprint(map), clientClass, weight)
       if (isAddressType(qtype)) this.#types.add(service, '', qtype, weight)
     }
   }
 
   /** Moves the queries since the last call into the time series. */
-  #record(counting: Counting, now: number): void {
+  #record(counting: QueryCounters, now: number): void {
     const at = Math.min(this.#recordedAt, now)
     this.#recordedAt = now
     const gathered = this.#gatherer.take(counting)
@@ -156,7 +165,7 @@ export class Traffic {
   }
 
   /** A report is kept for a week, so that the traffic of a lost data centre stays in the charts. */
-  #othersAt(now: number): ReadonlyMap<string, Report> {
+  #othersAt(now: number): ReadonlyMap<string, TrafficReport> {
     // Read here, and not on arrival: a report may have megabytes, and must not hold up the verdicts.
     for (const { server, body } of this.#part.all())
       if (body !== undefined) this.#others.set(`${server.vantage}/${server.name}`, body)
@@ -167,7 +176,7 @@ export class Traffic {
     return this.#others
   }
 
-  #report(now: number): Report {
+  #report(now: number): TrafficReport {
     const spans = bySpan((span) => this.#series.read(span, now))
     return {
       at: now,

@@ -1,19 +1,19 @@
 import type { ClientsRequest } from '@windrose/api'
 import type { Server } from '@windrose/core'
-import { ApiError, orThrow, whoAsks } from '@windrose/core'
+import { ApiError, callerKeyOf, orThrow } from '@windrose/core'
 import type { Compiled } from '@windrose/snapshot'
 import { ClientShares, servicesBySize } from './client-shares.ts'
 import { watchCrashes } from './last-crash.ts'
-import { TRAFFIC_POLL_MS, Traffic } from './traffic-meter.ts'
+import { TRAFFIC_POLL_MS, TrafficMeter } from './traffic-meter.ts'
 import { TRAFFIC_METRICS } from './traffic-metrics.ts'
 
 /**
  * Counts queries, and computes which clients each site gets. `traffic-meter.ts` counts, shares and saves the queries of a week;
  * `client-shares.ts` weighs the clients by them.
  */
-export function startTraffic(server: Server): { readonly traffic: Traffic; readonly clientShares: ClientShares } {
+export function startTraffic(server: Server): { readonly traffic: TrafficMeter; readonly clientShares: ClientShares } {
   const { host, lifecycle, routes, metrics, served, answering } = server
-  const traffic = new Traffic(server, watchCrashes(server))
+  const traffic = new TrafficMeter(server, watchCrashes(server))
   const clientShares = new ClientShares(server, traffic)
   host.clock.every(TRAFFIC_POLL_MS, () => traffic.poll())
   lifecycle.onStop(() => traffic.close())
@@ -24,7 +24,7 @@ export function startTraffic(server: Server): { readonly traffic: Traffic; reado
     const { compiled } = served.current
     const asked = { service: service ?? largestService(compiled), ...wanted }
     checkNames(compiled, asked)
-    return orThrow(await clientShares.of(asked, { caller: whoAsks(request), signal }))
+    return orThrow(await clientShares.of(asked, { caller: callerKeyOf(request), signal }))
   })
   return { traffic, clientShares }
 }

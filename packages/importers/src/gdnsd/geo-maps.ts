@@ -2,18 +2,18 @@ import { existsSync } from 'node:fs'
 import { isAbsolute, join, resolve } from 'node:path'
 import { formatPrefix, readPrefix } from '@windrose/ip'
 import type { Position } from '@windrose/text'
-import { areaOf, areasAround } from '../areas.ts'
+import { areaFromCodes, areasAround } from '../areas.ts'
 import type { Draft } from '../draft.ts'
 import { entryName } from '../names.ts'
-import type { Area, Plan, PlanPart } from '../plan.ts'
-import { GdnsdSettings, hashOf, quoteEntry, textsOf } from './settings.ts'
-import { type Hash, readVscf, type Vscf, type VscfEntry } from './vscf.ts'
+import type { AnswerPlan, Area, PlanPart } from '../plan.ts'
+import { asVscfHash, asVscfTexts, GdnsdSettings, quoteEntry } from './settings.ts'
+import { readVscf, type Vscf, type VscfEntry, type VscfHash } from './vscf.ts'
 
 /** The maps of the geoip plugin. For each area, they list datacenters in order, or say that the nearest one counts. */
 export type GeoMaps = ReadonlyMap<string, ReadonlyMap<string, Area>>
 
 /** Reads the maps of the geoip plugin. `folder` contains their databases and networks. */
-export function readGeoMaps(draft: Draft, maps: Hash, folder: string): GeoMaps {
+export function readGeoMaps(draft: Draft, maps: VscfHash, folder: string): GeoMaps {
   const read = new Map<string, ReadonlyMap<string, Area>>()
   const databases = [draft.geo.get('databases') ?? []].flat() as string[]
   const isGiven = databases.length > 0
@@ -23,7 +23,7 @@ export function readGeoMaps(draft: Draft, maps: Hash, folder: string): GeoMaps {
   for (const { key, value } of maps.values()) {
     const settings = new GdnsdSettings(draft, value)
     const database = settings.take('geoip2_db')
-    const file = database && inFolder(textsOf(database.value)[0] ?? '')
+    const file = database && inFolder(asVscfTexts(database.value)[0] ?? '')
     if (file !== undefined && !isGiven && existsSync(file)) databases.push(resolve(file))
     else if (database !== undefined && !isGiven) {
       const what =
@@ -32,7 +32,7 @@ export function readGeoMaps(draft: Draft, maps: Hash, folder: string): GeoMaps {
       missing.add(file)
     }
     const ecs = settings.take('ignore_ecs')
-    if (ecs !== undefined && textsOf(ecs.value)[0] === 'true') ignoring.push(ecs)
+    if (ecs !== undefined && asVscfTexts(ecs.value)[0] === 'true') ignoring.push(ecs)
     const nets = settings.take('nets')
     const networks =
       typeof nets?.value === 'string' ? readVscf(draft, inFolder(nets.value), nets.position) : nets?.value
@@ -51,7 +51,7 @@ function readAreas(draft: Draft, settings: GdnsdSettings, networks: Vscf | undef
   const coordinates = settings.hash('auto_dc_coords')
   const near = datacenters.filter((name) => coordinates.has(name))
   for (const name of near) {
-    const [latitude = 0, longitude = 0] = textsOf(coordinates.get(name)!.value).map(Number)
+    const [latitude = 0, longitude = 0] = asVscfTexts(coordinates.get(name)!.value).map(Number)
     const { position } = coordinates.get(name)!
     const site = draft.site(name, [latitude, longitude])
     if (site !== entryName(name))
@@ -61,7 +61,7 @@ function readAreas(draft: Draft, settings: GdnsdSettings, networks: Vscf | undef
   if (near.length > 3 && limit > 3) draft.geo.set('preferred_sites', Math.min(limit, near.length, 16))
   const areas = new Map<string, Area>()
   const add = (area: string, { value, position, beside }: VscfEntry): void => {
-    const sites = textsOf(value)
+    const sites = asVscfTexts(value)
     const isAuto = near.length > 0 && sites.length === 1 && sites[0] === 'auto'
     const unknown = isAuto ? undefined : sites.find((name) => !datacenters.includes(name))
     if (unknown !== undefined) draft.leaveOut(position, `${area}: the map has no datacenter "${unknown}"`, ENCLOSING)
@@ -69,19 +69,19 @@ function readAreas(draft: Draft, settings: GdnsdSettings, networks: Vscf | undef
     else if (!areas.has(area))
       areas.set(area, { sites: isAuto ? near : sites, byDistance: isAuto, origin: { position, beside } })
   }
-  const visit = (hash: Hash, outer: string): void => {
+  const visit = (hash: VscfHash, outer: string): void => {
     for (const entry of hash.values()) {
       const area = entry.key.toLowerCase() === 'default' ? outer : areaWithin(draft, outer, entry)
       if (area === undefined) draft.leaveOut(entry.position, `${quoteEntry(entry)}: unknown area`, ENCLOSING)
       else if (isOutside(area, outer)) {
         const what = `${quoteEntry(entry)}: gdnsd never uses it, because ${entry.key} is not in ${outer}`
         draft.leaveOut(entry.position, what, `if its clients are to get this, add ${area} to the areas`)
-      } else if (entry.value instanceof Map) visit(entry.value as Hash, area)
+      } else if (entry.value instanceof Map) visit(entry.value as VscfHash, area)
       else add(area, entry)
     }
   }
   visit(settings.hash('map'), 'default')
-  for (const entry of hashOf(networks).values()) {
+  for (const entry of asVscfHash(networks).values()) {
     const prefix = readPrefix(entry.key)?.prefix
     if (prefix === undefined) draft.leaveOut(entry.position, `${entry.key}: not a network`, 'correct it in the source')
     // gdnsd treats networks below ::/96 as IPv4.
@@ -110,9 +110,9 @@ function isOutside(area: string, outer: string): boolean {
 /** Converts a key in the hierarchy of continent, country, subdivisions and city. Levels below the country may be missing. */
 function areaWithin(draft: Draft, outer: string, { key, position }: VscfEntry): string | undefined {
   const [, kind, country] = /^(\w+):([A-Z]{2})/.exec(outer) ?? []
-  if (kind === undefined) return areaOf({ continent: key })
-  if (kind === 'continent') return areaOf({ country: key })
-  if (/^[A-Za-z0-9]{1,3}$/.test(key)) return areaOf({ country, subdivision: key })
+  if (kind === undefined) return areaFromCodes({ continent: key })
+  if (kind === 'continent') return areaFromCodes({ country: key })
+  if (/^[A-Za-z0-9]{1,3}$/.test(key)) return areaFromCodes({ country, subdivision: key })
   if (kind === 'subdivision')
     draft.change(position, `${key}: matches all cities of this name in ${country}, not only those of one subdivision`)
   return `city:${country}/${key}`
@@ -131,7 +131,7 @@ export function planByMap(
   draft: Draft,
   areas: ReadonlyMap<string, Area>,
   { name, sites, skipsFirst, position }: MappedSites,
-): Plan {
+): AnswerPlan {
   const by = new Map<string, Area>()
   for (const [area, rule] of areas) {
     const served = rule.sites.filter((site) => sites.has(site))

@@ -362,7 +362,7 @@ test.each<[string, string, string, string]>([
   ],
 ])('%s is listed', async (_, config, zone, finding) => {
   const { findings } = await gdnsd(config, zone)
-  expect(findings.filter((one) => one.startsWith(finding))).toHaveLength(1)
+  expect(findings.filter((text) => text.startsWith(finding))).toHaveLength(1)
 })
 
 test('a country listed under a continent that it is not in is left out, as gdnsd never looks for it there', async () => {

@@ -1,17 +1,17 @@
 import { join } from 'node:path'
 import { formatName, isWithin, type Name, readName, readPeriod } from '@windrose/dns'
 import { readAddress, readSocketAddress } from '@windrose/ip'
-import { addService, ttlValue } from '../add-service.ts'
+import { addPlannedService, ttlValue } from '../add-service.ts'
 import { splitString } from '../character-strings.ts'
-import { type Draft, Noted, type Section, section } from '../draft.ts'
+import { type Draft, section, ValueWithOrigin, type YamlSection } from '../draft.ts'
 import { listFolder } from '../input-files.ts'
-import { commentsAbove, type Dialect, quote, readPieces } from '../master-file.ts'
+import { commentsOfPieces, type MasterFileDialect, quoteRecord, readPieces } from '../master-file.ts'
 import { steeredName } from '../names.ts'
 import type { Piece } from '../piece.ts'
 import { readGeoMaps } from './geo-maps.ts'
 import { Resources } from './resources.ts'
 import { readServiceTypes } from './service-types.ts'
-import { GdnsdSettings, hashOf, quoteEntry, textsOf } from './settings.ts'
+import { asVscfHash, asVscfTexts, GdnsdSettings, quoteEntry } from './settings.ts'
 import { readVscf } from './vscf.ts'
 
 /**
@@ -26,7 +26,11 @@ export function readGdnsd(draft: Draft, input: string): void {
   const ttls = readOptions(draft, new GdnsdSettings(draft, top.hash('options')))
   const types = readServiceTypes(draft, top.hash('service_types'))
   const plugins = top.hash('plugins')
-  const maps = readGeoMaps(draft, hashOf(hashOf(plugins.get('geoip')?.value).get('maps')?.value), join(folder, 'geoip'))
+  const maps = readGeoMaps(
+    draft,
+    asVscfHash(asVscfHash(plugins.get('geoip')?.value).get('maps')?.value),
+    join(folder, 'geoip'),
+  )
   const resources = new Resources(draft, plugins, { types, maps })
   for (const file of listFolder(draft, join(folder, 'zones')) ?? []) {
     const apex = readName(`${file.replaceAll('@', '/').replace(/^ROOT_ZONE$/, '')}.`)
@@ -39,7 +43,7 @@ export function readGdnsd(draft: Draft, input: string): void {
   // Resources that no zone uses have no effect, but may be needed later.
   for (const [key, { entry }] of resources.unused) {
     const plan = resources.plan(key, entry.position)
-    if (plan !== undefined) addService(draft, plan, { name: entry.key, ttl: undefined, origin: entry, own: key })
+    if (plan !== undefined) addPlannedService(draft, plan, { name: entry.key, ttl: undefined, origin: entry, own: key })
   }
 }
 
@@ -57,7 +61,7 @@ interface Ttls {
 function readOptions(draft: Draft, options: GdnsdSettings): Ttls {
   const port = options.number('dns_port') ?? 53
   const listen = options.take('listen')
-  const addresses = listen?.value instanceof Map ? [...listen.value.keys()] : textsOf(listen?.value ?? [])
+  const addresses = listen?.value instanceof Map ? [...listen.value.keys()] : asVscfTexts(listen?.value ?? [])
   for (const text of addresses) {
     const address = readAddress(text)
     if (text === 'any') draft.listen.push(`0.0.0.0:${port}`, `[::]:${port}`)
@@ -96,31 +100,31 @@ interface Zone {
 
 /** Converts a zone: DYNA and DYNC records become `steer` entries, all others stay in the master file. */
 function readZone(draft: Draft, { path, apex, resources, ttls }: Zone): void {
-  const steer: Section = new Map()
+  const steer: YamlSection = new Map()
   const all = readPieces(draft, path, apex, dialectOf(ttls))
   if (all.every(({ record }) => record === undefined)) draft.emptyZone(path)
   const pieces = all.filter((piece) => {
     const { record, position } = piece
     if (record === undefined || !/^DYN[AC]$/.test(record.type)) return true
     const leave = (why: string): undefined =>
-      draft.leaveOut(position, `${quote(piece.text)}: ${why}`, 'correct it in the source')
+      draft.leaveOut(position, `${quoteRecord(piece.text)}: ${why}`, 'correct it in the source')
     const key = record.rdata[0]?.text ?? ''
     const name = steeredName(record.owner, apex)
-    const origin = { position, above: commentsAbove([piece]), beside: record.comment }
+    const origin = { position, above: commentsOfPieces([piece]), beside: record.comment }
     const [max, min] = (record.ttl ?? String(ttls.usual)).split('/').map(readPeriod)
     if (!isWithin(record.owner, apex)) leave('the name is not in the zone')
     else if (max === undefined) leave('not a TTL')
     else if (steer.has(name)) leave('the name has a DYNA or DYNC record already')
     else if (/^reflect(!|$)/.test(key)) {
-      steer.set(name, new Noted('whoami', origin))
+      steer.set(name, new ValueWithOrigin('whoami', origin))
       reportReflect(draft, piece, key)
     } else {
       const plan = resources.plan(key, position)
       const request = { name: key.replace(/^[^!]*!/, '').replaceAll('/', '-'), own: key, origin: resources.origin(key) }
       const ttl = ttlValue(clampTtl(max, ttls), min ? clampTtl(min, ttls) : undefined)
-      const service = plan && addService(draft, plan, { ...request, ttl })
+      const service = plan && addPlannedService(draft, plan, { ...request, ttl })
       if (service === undefined) leave(`${key} has nothing to answer with`)
-      else steer.set(name, new Noted(service, origin))
+      else steer.set(name, new ValueWithOrigin(service, origin))
     }
     return false
   })
@@ -132,7 +136,7 @@ function readZone(draft: Draft, { path, apex, resources, ttls }: Zone): void {
  * query has one: gdnsd-plugin-reflect(8).
  */
 function reportReflect(draft: Draft, { text, position }: Piece, key: string): void {
-  const what = `${quote(text)}: the service "whoami" answers with TTL 0`
+  const what = `${quoteRecord(text)}: the service "whoami" answers with TTL 0`
   if (key === 'reflect!dns') draft.change(position, `${what}, and also answers TXT`)
   else
     draft.change(
@@ -146,7 +150,7 @@ function reportReflect(draft: Draft, { text, position }: Piece, key: string): vo
  * gdnsd's own syntax: `@Z` for the zone, `@F` for the origin of the file, numbers in the SOA that wrap at 2^32, and strings of any
  * length.
  */
-function dialectOf(ttls: Ttls): Dialect {
+function dialectOf(ttls: Ttls): MasterFileDialect {
   return {
     restoresTtl: true,
     beginsAtOrigin: true,

@@ -1,11 +1,11 @@
-import type { Draft, Origin, YamlValue } from '../draft.ts'
+import type { Draft, SourceOrigin, YamlValue } from '../draft.ts'
 import { joinFamilies } from '../join-families.ts'
-import { readTarget } from '../names.ts'
-import type { Draw, Plan, PlannedEndpoint, PlanPart } from '../plan.ts'
+import { readEndpointTarget } from '../names.ts'
+import type { AnswerPlan, EndpointDraw, PlannedEndpoint, PlanPart } from '../plan.ts'
 import { type GeoMaps, planByMap } from './geo-maps.ts'
 import type { ServiceTypes } from './service-types.ts'
-import { GdnsdSettings, hashOf, quoteEntry, textsOf } from './settings.ts'
-import type { Hash, Vscf, VscfEntry } from './vscf.ts'
+import { asVscfHash, asVscfTexts, GdnsdSettings, quoteEntry } from './settings.ts'
+import type { Vscf, VscfEntry, VscfHash } from './vscf.ts'
 
 /** Keys that apply to all resources of a plugin. In the simple plugins, every other key is a resource. */
 const INHERITED: ReadonlySet<string> = new Set(['up_thresh', 'service_types', 'ignore_health', 'multi'])
@@ -14,7 +14,7 @@ interface Definition {
   readonly plugin: string
   readonly entry: VscfEntry
   /** Inherited settings, which the entry may override. */
-  readonly inherited: Hash
+  readonly inherited: VscfHash
 }
 
 /** The resources that zones refer to as `plugin!resource`. */
@@ -25,7 +25,7 @@ export class Resources {
   readonly #definitions = new Map<string, Definition>()
   readonly #used = new Set<string>()
 
-  constructor(draft: Draft, plugins: Hash, { types, maps }: { types: ServiceTypes; maps: GeoMaps }) {
+  constructor(draft: Draft, plugins: VscfHash, { types, maps }: { types: ServiceTypes; maps: GeoMaps }) {
     this.#draft = draft
     this.#types = types
     this.#maps = maps
@@ -47,12 +47,12 @@ export class Resources {
   }
 
   /** The position and comments of a resource in the source. */
-  origin(key: string): Origin {
+  origin(key: string): SourceOrigin {
     return this.#definitions.get(key)?.entry ?? {}
   }
 
   /** The plan of `plugin!resource`, or of `plugin!resource/datacenter`. If there is none, reports that and returns undefined. */
-  plan(key: string, from: VscfEntry['position'], open: readonly string[] = []): Plan | undefined {
+  plan(key: string, from: VscfEntry['position'], open: readonly string[] = []): AnswerPlan | undefined {
     const definition = this.#definitions.get(key)
     this.#used.add(key)
     if (key === 'null') return fixed('0.0.0.0', '::')
@@ -68,12 +68,12 @@ export class Resources {
     return this.#draft.leaveOut(from, `there is no resource ${key}`, 'correct it in the source')
   }
 
-  #planOf(definition: Definition, open: readonly string[]): Plan | undefined {
+  #planOf(definition: Definition, open: readonly string[]): AnswerPlan | undefined {
     const { plugin, entry, inherited } = definition
     const { position } = entry
     switch (plugin) {
       case 'static': {
-        const target = readTarget(textsOf(entry.value)[0] ?? '')
+        const target = readEndpointTarget(asVscfTexts(entry.value)[0] ?? '')
         return target && { draw: 'all', endpoints: [target], panic: 0.5 }
       }
       case 'multifo':
@@ -120,7 +120,7 @@ export class Resources {
     return { order, skipsFirst, map, sites }
   }
 
-  #datacenter({ plugin, entry, inherited }: Definition, open: readonly string[]): Plan | undefined {
+  #datacenter({ plugin, entry, inherited }: Definition, open: readonly string[]): AnswerPlan | undefined {
     const { value, position } = entry
     const [, named, resource] = typeof value === 'string' ? (/^%?([^!]*)!(.*)$/.exec(value) ?? []) : []
     if (named === 'reflect') {
@@ -135,8 +135,8 @@ export class Resources {
     if (value === '%null') return this.plan('null', position)
     if (typeof value === 'string' && value.endsWith('.'))
       return this.#planOf({ plugin: 'static', entry, inherited }, open)
-    const own = new Map(hashOf(value))
-    const [inner = plugin] = textsOf(own.get('plugin')?.value ?? [])
+    const own = new Map(asVscfHash(value))
+    const [inner = plugin] = asVscfTexts(own.get('plugin')?.value ?? [])
     own.delete('plugin')
     return this.#planOf({ plugin: inner, entry: own.size === 0 ? entry : { ...entry, value: own }, inherited }, open)
   }
@@ -144,7 +144,7 @@ export class Resources {
    * Converts a `multifo` resource, which answers all addresses that are up. If less than `up_thresh` of them are up, the next datacenter is
    * used.
    */
-  #multifo(settings: GdnsdSettings, entry: VscfEntry): Plan {
+  #multifo(settings: GdnsdSettings, entry: VscfEntry): AnswerPlan {
     const panic = settings.number('up_thresh') ?? 0.5
     const checks = this.#checks(settings)
     if (settings.flag('ignore_health')) {
@@ -156,17 +156,24 @@ export class Resources {
       )
     }
     settings.take('multi')
-    const endpoints = [...settings.rest.values()].flatMap((one) => this.#endpoint(one, textsOf(one.value)[0], checks))
+    const endpoints = [...settings.rest.values()].flatMap((address) =>
+      this.#endpoint(address, asVscfTexts(address.value)[0], checks),
+    )
     return { draw: 'all', endpoints, panic }
   }
 
   /** Converts a `simplefo` resource, which answers the primary while it is up, otherwise the secondary. */
-  #simplefo(settings: GdnsdSettings): Plan {
+  #simplefo(settings: GdnsdSettings): AnswerPlan {
     const checks = this.#checks(settings)
     const sites = ['primary', 'secondary'].flatMap((name): [string, PlanPart][] => {
       const entry = settings.take(name)
-      const endpoints = entry === undefined ? [] : this.#endpoint(entry, textsOf(entry.value)[0], checks)
-      return [[name, { plan: { draw: 'all', endpoints: endpoints.map(({ comment: _, ...one }) => one), panic: 0.5 } }]]
+      const endpoints = entry === undefined ? [] : this.#endpoint(entry, asVscfTexts(entry.value)[0], checks)
+      return [
+        [
+          name,
+          { plan: { draw: 'all', endpoints: endpoints.map(({ comment: _, ...endpoint }) => endpoint), panic: 0.5 } },
+        ],
+      ]
     })
     return { by: 'order', sites: new Map(sites) }
   }
@@ -176,19 +183,19 @@ export class Resources {
    * `multi` each address is included with the probability weight / largest weight, so all are included if the weights are equal;
    * from groups, one address of each is included.
    */
-  #weighted(settings: GdnsdSettings, { key, position }: VscfEntry): Plan {
+  #weighted(settings: GdnsdSettings, { key, position }: VscfEntry): AnswerPlan {
     const panic = settings.number('up_thresh') ?? 0.5
     const checks = this.#checks(settings)
     const isMulti = settings.flag('multi')
     const read = (entries: Iterable<VscfEntry>): PlannedEndpoint[] =>
       [...entries].flatMap((entry) => {
-        const [target, weight] = textsOf(entry.value)
+        const [target, weight] = asVscfTexts(entry.value)
         return this.#endpoint(entry, target, checks).map((endpoint) => ({ ...endpoint, weight: Number(weight) || 1 }))
       })
     const isEven = (weights: readonly number[]): boolean => new Set(weights).size < 2
     const weightsOf = (endpoints: readonly PlannedEndpoint[]): number[] => endpoints.map(({ weight = 1 }) => weight)
     /** Addresses that gdnsd includes with separate probabilities. windrose has no exact equivalent. */
-    const several = (endpoints: readonly PlannedEndpoint[]): Draw => {
+    const several = (endpoints: readonly PlannedEndpoint[]): EndpointDraw => {
       if (!isEven(weightsOf(endpoints))) {
         const hint = 'every answer has all of them now; use policy: weighted for one by weight'
         this.#draft.change(position, `${key}: windrose cannot include each address with a probability of its own`, hint)
@@ -206,7 +213,7 @@ export class Resources {
     }
     if (checks.length > 0)
       this.#draft.change(position, `${key}: a group gets its full share even while some of its addresses are down`)
-    const parts = groups.map((group) => [group.key, read(hashOf(group.value).values())] as const)
+    const parts = groups.map((group) => [group.key, read(asVscfHash(group.value).values())] as const)
     const sums = parts.map(([, endpoints]) => weightsOf(endpoints).reduce((sum, weight) => sum + weight, 0))
     if (!isMulti) {
       const sites = parts.map(([name, endpoints], i): [string, PlanPart] => [
@@ -226,7 +233,7 @@ export class Resources {
 
   #checks(settings: GdnsdSettings): readonly YamlValue[] {
     const entry = settings.take('service_types')
-    return textsOf(entry?.value ?? []).flatMap((name) => {
+    return asVscfTexts(entry?.value ?? []).flatMap((name) => {
       const checks = this.#types(name)
       return (
         checks ??
@@ -237,7 +244,7 @@ export class Resources {
   }
 
   #endpoint(entry: VscfEntry, text: string | undefined, checks: readonly YamlValue[]): PlannedEndpoint[] {
-    const target = readTarget(text ?? '')
+    const target = readEndpointTarget(text ?? '')
     if (target === undefined) {
       return (
         this.#draft.leaveOut(entry.position, `${quoteEntry(entry)}: not an address`, 'correct it in the source') ?? []
@@ -248,7 +255,7 @@ export class Resources {
   }
 }
 
-function fixed(...targets: readonly string[]): Plan {
+function fixed(...targets: readonly string[]): AnswerPlan {
   return { draw: 'all', endpoints: targets.map((target) => ({ target })), panic: 0.5 }
 }
 
@@ -256,10 +263,10 @@ function fixed(...targets: readonly string[]): Plan {
  * Returns the settings of each address family of a resource, or of its `cnames`, including the common ones; without these the
  * resource itself. Entries of a list get the labels 1, 2 and so on.
  */
-function familiesOf({ value, position }: VscfEntry): Hash[] {
-  const labelled = (items: readonly Vscf[]): Hash =>
+function familiesOf({ value, position }: VscfEntry): VscfHash[] {
+  const labelled = (items: readonly Vscf[]): VscfHash =>
     new Map(items.map((item, i) => [String(i + 1), { key: String(i + 1), value: item, position }]))
-  const whole = value instanceof Map ? (value as Hash) : labelled(Array.isArray(value) ? value : [value])
+  const whole = value instanceof Map ? (value as VscfHash) : labelled(Array.isArray(value) ? value : [value])
   // In multifo, cnames can be the label of an address.
   const families = ['addrs_v4', 'addrs_v6', 'cnames']
     .flatMap((key) => whole.get(key) ?? [])

@@ -2,7 +2,7 @@ import { type Draft, section, type YamlValue } from '../draft.ts'
 import { entryName } from '../names.ts'
 import { addProbe, addScript, type Probe } from '../probe.ts'
 import { GdnsdSettings, quoteEntry } from './settings.ts'
-import type { Hash, VscfEntry } from './vscf.ts'
+import type { VscfEntry, VscfHash } from './vscf.ts'
 
 /**
  * Returns the checks of a service type, and creates them at the first use. Empty if the type is always up; undefined if it does
@@ -11,7 +11,7 @@ import type { Hash, VscfEntry } from './vscf.ts'
 export type ServiceTypes = (name: string) => readonly YamlValue[] | undefined
 
 /** Reads gdnsd's `service_types`, which become checks. */
-export function readServiceTypes(draft: Draft, types: Hash): ServiceTypes {
+export function readServiceTypes(draft: Draft, types: VscfHash): ServiceTypes {
   const known = new Map<string, readonly YamlValue[]>()
   return (name) => {
     const entry = types.get(name)

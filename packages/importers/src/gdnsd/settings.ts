@@ -1,5 +1,5 @@
 import type { Draft } from '../draft.ts'
-import type { Hash, Vscf, VscfEntry } from './vscf.ts'
+import type { Vscf, VscfEntry, VscfHash } from './vscf.ts'
 
 /** Reads the keys of a hash one by one. Keys in later hashes override those in earlier ones, which are inherited. */
 export class GdnsdSettings {
@@ -9,7 +9,7 @@ export class GdnsdSettings {
 
   constructor(draft: Draft, ...hashes: readonly (Vscf | undefined)[]) {
     this.#draft = draft
-    this.rest = new Map(hashes.flatMap((hash) => [...hashOf(hash)]))
+    this.rest = new Map(hashes.flatMap((hash) => [...asVscfHash(hash)]))
   }
 
   take(key: string): VscfEntry | undefined {
@@ -18,14 +18,14 @@ export class GdnsdSettings {
     return entry
   }
 
-  hash(key: string): Hash {
-    return hashOf(this.take(key)?.value)
+  hash(key: string): VscfHash {
+    return asVscfHash(this.take(key)?.value)
   }
 
   /** A list of texts. A single text counts as a list. */
   list(key: string): readonly string[] | undefined {
     const entry = this.take(key)
-    return entry && textsOf(entry.value)
+    return entry && asVscfTexts(entry.value)
   }
 
   text(key: string): string | undefined {
@@ -46,17 +46,17 @@ export class GdnsdSettings {
 }
 
 /** The value if it is a hash, otherwise an empty one. */
-export function hashOf(value: Vscf | undefined): Hash {
-  return value instanceof Map ? (value as Hash) : new Map()
+export function asVscfHash(value: Vscf | undefined): VscfHash {
+  return value instanceof Map ? (value as VscfHash) : new Map()
 }
 
 /** The texts of a value. A single text counts as a list of one. */
-export function textsOf(value: Vscf): readonly string[] {
+export function asVscfTexts(value: Vscf): readonly string[] {
   return (Array.isArray(value) ? value : [value]).filter((item) => typeof item === 'string')
 }
 
 /** Formats an entry for findings, such as `up_thresh => 20`. */
 export function quoteEntry({ key, value }: VscfEntry): string {
   if (typeof value === 'string') return `${key} => ${value.slice(0, 60)}`
-  return `${key} => ${value instanceof Map ? '{...}' : `[${textsOf(value).join(', ').slice(0, 60)}]`}`
+  return `${key} => ${value instanceof Map ? '{...}' : `[${asVscfTexts(value).join(', ').slice(0, 60)}]`}`
 }

@@ -2,17 +2,17 @@ import { basename, dirname, isAbsolute, join } from 'node:path'
 import { decodeText } from '@windrose/system'
 import type { Position } from '@windrose/text'
 import { findUnreadable, lineComments } from '@windrose/text'
-import type { Draft, Origin } from '../draft.ts'
+import type { Draft, SourceOrigin } from '../draft.ts'
 import { IncludedFiles, type InputFormat, listFolder } from '../input-files.ts'
-import { commentsAbove } from '../source-value.ts'
+import { commentsAboveLine } from '../source-value.ts'
 
 /** A value of gdnsd's configuration language: a text, a list or a hash. */
-export type Vscf = string | readonly Vscf[] | Hash
+export type Vscf = string | readonly Vscf[] | VscfHash
 /** A hash of gdnsd's configuration language. */
-export type Hash = ReadonlyMap<string, VscfEntry>
+export type VscfHash = ReadonlyMap<string, VscfEntry>
 
 /** One key of a hash, with its value and its position. */
-export interface VscfEntry extends Origin {
+export interface VscfEntry extends SourceOrigin {
   readonly key: string
   readonly value: Vscf
   readonly position: Position
@@ -108,7 +108,7 @@ class VscfReader {
     return items
   }
 
-  #readEntries(end: RegExp): Hash {
+  #readEntries(end: RegExp): VscfHash {
     const entries = new Map<string, VscfEntry>()
     for (; this.#take(end) === undefined; this.#take(/,/y)) {
       if (this.#take(/\$include\{/y) !== undefined) {
@@ -127,12 +127,12 @@ class VscfReader {
   }
 
   /** Returns the comments above an entry at the start of a line, and the comment after it. */
-  #comments(start: number): Origin {
+  #comments(start: number): SourceOrigin {
     const { line, column } = this.#position(start)
     const beside = /[ \t]*,?[ \t]*#+[ \t]*([^\n]*\S)/y
     beside.lastIndex = this.#at
     const isFirst = this.#text.slice(start - column + 1, start).trim() === ''
-    return { above: isFirst ? commentsAbove(this.#lines, line) : undefined, beside: beside.exec(this.#text)?.[1] }
+    return { above: isFirst ? commentsAboveLine(this.#lines, line) : undefined, beside: beside.exec(this.#text)?.[1] }
   }
 
   /** Reads `$include{path}`: one file, or all files that match a pattern in the last part of the path. */
@@ -143,7 +143,7 @@ class VscfReader {
     const path = isAbsolute(written) ? written : join(dirname(this.#path), written)
     const paths =
       listFolder(this.#draft, path, position)?.map((name) => join(path, name)) ?? this.#match(path, position)
-    return paths.flatMap((one) => readVscf(this.#draft, one, position, this.#files) ?? [])
+    return paths.flatMap((included) => readVscf(this.#draft, included, position, this.#files) ?? [])
   }
 
   #match(path: string, position: Position): string[] {

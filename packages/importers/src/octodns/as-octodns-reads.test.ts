@@ -95,7 +95,7 @@ test.each([
   ['type: TXT, value: a', 'proxied: true', []],
 ])('a record with %s and %s for Cloudflare is listed as %j', async (record, options, causes) => {
   const { findings } = await octodns(`x: { ${record}, octodns: { cloudflare: { ${options} } } }`)
-  expect(findings.flatMap((one) => /was proxied|imported without/.exec(one) ?? []).sort()).toEqual(causes)
+  expect(findings.flatMap((text) => /was proxied|imported without/.exec(text) ?? []).sort()).toEqual(causes)
 })
 
 test('a number is read in each notation of YAML 1.1, and no text makes the reader fail', async () => {

@@ -1,7 +1,7 @@
 import { basename, dirname, join, resolve } from 'node:path'
 import { Draft } from '../draft.ts'
 import { listFolder, readInput } from '../input-files.ts'
-import { startOf } from '../source-value.ts'
+import { startOfFile } from '../source-value.ts'
 import { configuredZones, hasType, isConfiguration, type OctodnsZone, yamlFilesIn, zoneName } from './providers.ts'
 import type { YamlFiles } from './yaml-files.ts'
 
@@ -32,7 +32,9 @@ export function findZones(draft: Draft, files: YamlFiles, input: string): Octodn
   for (const path of configurationsNear(files, isFolder ? input : dirname(input))) {
     const isInside = isFolder && resolve(path).startsWith(join(resolve(input), '/'))
     const all = isInside ? zonesIn(path) : configuredZones(new Draft(), files.peek(path)!)
-    for (const zone of all.filter((one) => isInside || one.files.some((file) => paths.has(resolve(file.path))))) {
+    for (const zone of all.filter(
+      (candidate) => isInside || candidate.files.some((file) => paths.has(resolve(file.path))),
+    )) {
       // Its mistakes count now: a file that it includes may be missing.
       files.use(path, () => undefined)
       const first = zones.getOrInsert(zone.name, zone)
@@ -47,7 +49,11 @@ export function findZones(draft: Draft, files: YamlFiles, input: string): Octodn
     if (name !== '' && !zones.has(name)) zones.set(name, { name, files: own })
     else
       for (const { path } of own)
-        draft.leaveOut(startOf(path), `${path}: ${name === '' ? NO_ZONE : UNUSED}`, name === '' ? NAME_IT : undefined)
+        draft.leaveOut(
+          startOfFile(path),
+          `${path}: ${name === '' ? NO_ZONE : UNUSED}`,
+          name === '' ? NAME_IT : undefined,
+        )
   }
   return [...zones.values()]
 }
@@ -57,7 +63,11 @@ function withoutYml(draft: Draft, found: readonly FoundFile[], input: string): F
   return found.filter(({ path }) => {
     const isIgnored = path.endsWith('.yml') && path !== input
     if (isIgnored)
-      draft.leaveOut(startOf(path), `${path}: octoDNS reads only files that end in ".yaml"`, 'rename it to import it')
+      draft.leaveOut(
+        startOfFile(path),
+        `${path}: octoDNS reads only files that end in ".yaml"`,
+        'rename it to import it',
+      )
     return !isIgnored
   })
 }
@@ -79,7 +89,7 @@ function configurationsNear(files: YamlFiles, folder: string): string[] {
     .toArray()
   // These files are no input, and their problems are no findings. Most are not worth parsing.
   return folders
-    .flatMap((one) => yamlFilesIn(new Draft(), one))
+    .flatMap((nearby) => yamlFilesIn(new Draft(), nearby))
     .filter((path) => {
       const input = readInput(path)
       return 'text' in input && /\bproviders["']?\s*:|^<<\s*:/m.test(input.text) && isConfiguration(files.peek(path))
@@ -94,7 +104,7 @@ function aroundFile(search: Search, path: string): FoundFile[] {
   const zone = split || zoneName(stemOf(path))
   if (!/\.ya?ml$/.test(path)) return []
   const others = yamlFilesIn(search.draft, split ? folder : join(folder, `${stemOf(path)}.`))
-  return [...others.filter((one) => resolve(one) !== resolve(path)), path].map((one) => ({ zone, path: one }))
+  return [...others.filter((file) => resolve(file) !== resolve(path)), path].map((file) => ({ zone, path: file }))
 }
 
 function searchFolder(search: Search, folder: string, depth: number): FoundFile[] {

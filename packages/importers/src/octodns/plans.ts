@@ -1,10 +1,10 @@
 import { formatName, type Name } from '@windrose/dns'
 import { formatPrefix, readPrefix } from '@windrose/ip'
 import type { Position } from '@windrose/text'
-import { areaOf } from '../areas.ts'
-import { type Draft, type Origin, section, type YamlValue } from '../draft.ts'
-import { freeName, readTarget } from '../names.ts'
-import type { Area, Draw, Plan, PlannedEndpoint, PlanPart } from '../plan.ts'
+import { areaFromCodes } from '../areas.ts'
+import { type Draft, type SourceOrigin, section, type YamlValue } from '../draft.ts'
+import { freeName, readEndpointTarget } from '../names.ts'
+import type { AnswerPlan, Area, EndpointDraw, PlannedEndpoint, PlanPart } from '../plan.ts'
 import { addProbe } from '../probe.ts'
 import type { ServedAs } from '../route53/aliases.ts'
 import type { SourceValue } from '../source-value.ts'
@@ -18,14 +18,14 @@ export interface OctodnsRecord {
   /** Whether the record has no TTL, and the default of its provider is not known. */
   readonly isTtlAssumed: boolean
   readonly view: SourceValue
-  readonly origin: Origin
+  readonly origin: SourceOrigin
   /** A value of `Route53Provider/ALIAS` or of `PowerDnsProvider/LUA`. The record then has the type of this value. */
   readonly alias?: SourceValue
   readonly lua?: SourceValue
 }
 
 /** The values of a record: `values`, or `value` alone. */
-export function valuesOf(view: SourceValue): readonly SourceValue[] {
+export function recordValues(view: SourceValue): readonly SourceValue[] {
   return (view.at('values') ?? view.at('value'))?.items ?? []
 }
 
@@ -33,15 +33,15 @@ export function valuesOf(view: SourceValue): readonly SourceValue[] {
  * Converts a record. From a pool one value is selected by weight; then come the pools of its fallbacks, and finally the values of
  * the record itself, which have no checks.
  */
-export function planOf(draft: Draft, written: OctodnsRecord, as: ServedAs): Plan {
+export function planOfOctodnsRecord(draft: Draft, written: OctodnsRecord, as: ServedAs): AnswerPlan {
   const record = { ...written, as }
   const { view } = record
   const dynamic = view.at('dynamic')
   const older = view.at('geo')?.entries ?? []
   if (dynamic === undefined && older.length === 0)
-    return { draw: 'all', endpoints: endpointsOf(draft, record, valuesOf(view), []), panic: 0 }
+    return { draw: 'all', endpoints: endpointsOf(draft, record, recordValues(view), []), panic: 0 }
   const checks = [checkOf(draft, record)].flatMap((check) => check ?? [])
-  const read = (values: readonly SourceValue[]): Draw => ({
+  const read = (values: readonly SourceValue[]): EndpointDraw => ({
     draw: 'weighted',
     endpoints: endpointsOf(draft, record, values, checks),
     panic: 0,
@@ -54,20 +54,20 @@ export function planOf(draft: Draft, written: OctodnsRecord, as: ServedAs): Plan
     const sites = codes.map(([code, { items }]): [string, PlanPart] => [code.toLowerCase(), { plan: read(items) }])
     return {
       by: new Map<string, Area>([...areas, ['default', { sites: [LAST] }]]),
-      sites: new Map([...sites, [LAST, { plan: read(valuesOf(view)) }]]),
+      sites: new Map([...sites, [LAST, { plan: read(recordValues(view)) }]]),
     }
   }
   const pools = new Map(
-    (dynamic.at('pools')?.entries ?? []).map(([name, pool]) => [name, { plan: read(valuesOf(pool)) }] as const),
+    (dynamic.at('pools')?.entries ?? []).map(([name, pool]) => [name, { plan: read(recordValues(pool)) }] as const),
   )
   const lastSite = freeName(LAST, (name) => pools.has(name))
   const by = areasOf(draft, record, dynamic, { pools: [...pools.keys()], lastSite })
-  const last = endpointsOf(draft, record, valuesOf(view), [])
+  const last = endpointsOf(draft, record, recordValues(view), [])
   const isInAll = by.values().every(({ sites }) => {
     const served = new Set(sites.flatMap((site) => pools.get(site)?.plan.endpoints.map(({ target }) => target) ?? []))
     return last.every(({ target }) => served.has(target))
   })
-  const plan: Draw = { draw: 'weighted', endpoints: isInAll ? [] : last, panic: 0 }
+  const plan: EndpointDraw = { draw: 'weighted', endpoints: isInAll ? [] : last, panic: 0 }
   return { by, sites: new Map<string, PlanPart>([...pools, [lastSite, { plan }]]) }
 }
 
@@ -87,7 +87,7 @@ function areasOf(
     const { position } = rule
     const pool = rule.textAt('pool') ?? ''
     if (!pools.includes(pool))
-      draft.leaveOut(position, `${title(record)}: there is no pool "${pool}"`, 'correct it in the source')
+      draft.leaveOut(position, `${octodnsRecordTitle(record)}: there is no pool "${pool}"`, 'correct it in the source')
     const sites = [pool]
     for (let next = pool; ; sites.push(next)) {
       next = fallbacks.get(next) ?? lastSite
@@ -101,7 +101,7 @@ function areasOf(
     }
   }
   if (!areas.has('default')) {
-    draft.noAnswer(record.view.position, title(record), 'default')
+    draft.noAnswer(record.view.position, octodnsRecordTitle(record), 'default')
   }
   const last = areas.get('default') ?? { sites: [...pools, lastSite] }
   areas.delete('default')
@@ -127,7 +127,7 @@ function fallbacksOf(
     else
       draft.leaveOut(
         position,
-        `${title(record)}: the fallback "${text}" of pool "${pool}" ${fault}`,
+        `${octodnsRecordTitle(record)}: the fallback "${text}" of pool "${pool}" ${fault}`,
         'correct it in the source',
       )
   }
@@ -137,7 +137,7 @@ function fallbacksOf(
 /** The area of a geo code of octoDNS: `NA`, `NA-US` or `NA-US-KY`. */
 function areaOfCode(draft: Draft, code: string, position: Position): string | undefined {
   const [continent, country, subdivision] = code.split('-')
-  const area = areaOf({ continent, country, subdivision })
+  const area = areaFromCodes({ continent, country, subdivision })
   return area ?? draft.leaveOut(position, `${code}: not an area`, 'correct it in the source')
 }
 
@@ -156,12 +156,12 @@ function endpointsOf(
   return values.flatMap((value): PlannedEndpoint[] => {
     const text = value.textAt('value') ?? value.text ?? ''
     const isName = type === 'CNAME' || type === 'ALIAS'
-    const target = readTarget(isName && !text.endsWith('.') ? `${text}.` : text)
+    const target = readEndpointTarget(isName && !text.endsWith('.') ? `${text}.` : text)
     if (target === undefined || (target.as === 'cname') !== isName) {
       return (
         draft.leaveOut(
           value.position,
-          `${title(record)}: "${text}" is not of the type ${type}`,
+          `${octodnsRecordTitle(record)}: "${text}" is not of the type ${type}`,
           'correct it in the source',
         ) ?? []
       )
@@ -180,7 +180,11 @@ function checkOf(draft: Draft, record: OctodnsRecord): YamlValue | undefined {
   const { position } = check ?? record.view
   const protocol = (check?.textAt('protocol') ?? 'HTTPS').toUpperCase()
   if (!/^(HTTPS?|TCP|ICMP)$/.test(protocol)) {
-    return draft.leaveOut(position, `${title(record)}: windrose has no check for ${protocol}`, 'write a check by hand')
+    return draft.leaveOut(
+      position,
+      `${octodnsRecordTitle(record)}: windrose has no check for ${protocol}`,
+      'write a check by hand',
+    )
   }
   const isTls = protocol === 'HTTPS'
   const port = check?.numberAt('port') ?? 443
@@ -202,6 +206,6 @@ function checkOf(draft: Draft, record: OctodnsRecord): YamlValue | undefined {
 }
 
 /** Names a record in findings, such as `www.example.com A`. */
-export function title({ owner, type }: OctodnsRecord): string {
+export function octodnsRecordTitle({ owner, type }: OctodnsRecord): string {
   return `${formatName(owner).slice(0, -1)} ${type}`
 }

@@ -2,13 +2,13 @@ import { asciiName } from '@windrose/config'
 import { formatName, type Name, nameKey, readName } from '@windrose/dns'
 import type { Draft } from '../draft.ts'
 import { joinFamilies } from '../join-families.ts'
-import type { Plan } from '../plan.ts'
+import type { AnswerPlan } from '../plan.ts'
 import { joinRecords } from '../powerdns/join-records.ts'
 import type { SiteOf } from '../powerdns/locate-sites.ts'
 import { planOfCode, unlessFault } from '../powerdns/plan-of-code.ts'
 import { ALIAS_TTL, outsideAlias, planWithAliases, type ServedAs } from '../route53/aliases.ts'
 import type { SourceValue } from '../source-value.ts'
-import { type OctodnsRecord, planOf, title } from './plans.ts'
+import { type OctodnsRecord, octodnsRecordTitle, planOfOctodnsRecord } from './plans.ts'
 
 /** The records of a zone, by the key of their owner. */
 export interface ZoneNames {
@@ -19,14 +19,18 @@ export interface ZoneNames {
 }
 
 /** The types of octoDNS records that can become steered names. */
-export const STEERED: readonly string[] = ['A', 'AAAA', 'CNAME', 'ALIAS']
+export const OCTODNS_STEERED_TYPES: readonly string[] = ['A', 'AAAA', 'CNAME', 'ALIAS']
 
 /** The plan of a name's steered records. Aliases of Route 53 and LUA records are converted as by the importers of their programs. */
-export function planOfName(zone: ZoneNames, records: readonly OctodnsRecord[], canBeCname: boolean): Plan | undefined {
+export function planOfName(
+  zone: ZoneNames,
+  records: readonly OctodnsRecord[],
+  canBeCname: boolean,
+): AnswerPlan | undefined {
   const { draft } = zone
   const { owner, view } = records.find(({ type }) => type === 'AAAA') ?? records[0]!
   const subject = { draft, position: view.position, name: formatName(owner).slice(0, -1) }
-  const plansOf = (as: ServedAs): Plan[] =>
+  const plansOf = (as: ServedAs): AnswerPlan[] =>
     [...Map.groupBy(records, ({ type }) => type)]
       .sort(([a], [b]) => a.localeCompare(b))
       .flatMap(([type, same]) => {
@@ -43,12 +47,12 @@ export function planOfName(zone: ZoneNames, records: readonly OctodnsRecord[], c
   return plans.length === 0 ? undefined : plans.reduce(joinFamilies)
 }
 
-function planOfRecord(zone: ZoneNames, written: OctodnsRecord, as: ServedAs): Plan | undefined {
+function planOfRecord(zone: ZoneNames, written: OctodnsRecord, as: ServedAs): AnswerPlan | undefined {
   const { draft } = zone
   const record = resolveAlias(zone, written)
-  const subject = { draft, position: written.view.position, name: title(written) }
+  const subject = { draft, position: written.view.position, name: octodnsRecordTitle(written) }
   if (record?.lua !== undefined) return planOfScript(zone, record, as)
-  if (record !== undefined && record.alias === undefined) return planOf(draft, record, as)
+  if (record !== undefined && record.alias === undefined) return planOfOctodnsRecord(draft, record, as)
   const target = record?.alias && targetOf(zone, record.alias)
   if (target !== undefined && isOutside(zone, record!.alias!)) return outsideAlias(subject, target, as)
   return draft.leaveOut(
@@ -62,17 +66,17 @@ function planOfScript(
   { draft, apex, owners, siteOf }: ZoneNames,
   record: OctodnsRecord,
   as: ServedAs,
-): Plan | undefined {
+): AnswerPlan | undefined {
   const { type } = record
   if (type === 'LUA') return undefined
   const codeOf = ({ lua }: OctodnsRecord): string => lua?.textAt('script')?.replaceAll('\\;', ';') ?? ''
   const included = (name: string): string[] => {
     const owner = readName(name, apex)
     return ('problem' in owner ? [] : (owners.get(nameKey(owner)) ?? []))
-      .filter((one) => one.type === 'LUA')
+      .filter((record) => record.type === 'LUA')
       .map(codeOf)
   }
-  const subject = { draft, position: record.lua!.position, name: title(record) }
+  const subject = { draft, position: record.lua!.position, name: octodnsRecordTitle(record) }
   return unlessFault(subject, () => planOfCode({ ...subject, type, as, siteOf, code: codeOf(record), included }))
 }
 
@@ -107,7 +111,7 @@ export function resolveAlias(zone: ZoneNames, first: OctodnsRecord): OctodnsReco
 }
 
 /** The TTL of a record, in seconds. An alias has the TTL of its target. */
-export function ttlOf(zone: ZoneNames, written: OctodnsRecord): number {
+export function octodnsRecordTtl(zone: ZoneNames, written: OctodnsRecord): number {
   const record = resolveAlias(zone, written)
   return record === undefined || record.alias !== undefined ? ALIAS_TTL : record.ttl
 }

@@ -34,7 +34,7 @@ export class ProviderSettings {
 
   /** Reports the settings that may have another value where octoDNS runs. */
   report(draft: Draft): void {
-    for (const [key, { position }] of this.#view.entries.filter(([one]) => READ_KEYS.includes(one))) {
+    for (const [key, { position }] of this.#view.entries.filter(([name]) => READ_KEYS.includes(name))) {
       const { name, fallback } = this.#variable(key)
       const isUnset = name !== undefined && environment(name) === undefined
       const hint = 'import with the variables that octoDNS runs with'

@@ -67,9 +67,9 @@ export function configuredZones(draft: Draft, configuration: SourceValue): Octod
     entries.flatMap(([key, entry]) => (key.startsWith('*') ? [] : [[zoneName(key), entry] as const])),
   )
   // A key that begins with * stands for all zones of its sources.
-  for (const [key, entry] of entries.filter(([one]) => one.startsWith('*'))) {
+  for (const [key, entry] of entries.filter(([name]) => name.startsWith('*'))) {
     const providers = (entry.at('sources')?.items ?? []).flatMap((source) => providerOf(source) ?? [])
-    const names = providers.flatMap((one) => zonesOf(draft, one)).filter((name) => !listed.has(name))
+    const names = providers.flatMap((provider) => zonesOf(draft, provider)).filter((name) => !listed.has(name))
     for (const name of names) listed.set(name, entry)
     if (providers.length === 0) listed.set(key, entry)
   }
@@ -99,7 +99,7 @@ function readProvider(settings: ProviderSettings | undefined): YamlProvider | un
   if (settings === undefined || directory === undefined) return undefined
   // The path is relative to where octoDNS is run: the folder of the configuration, or one above it.
   const folders = ['.', '..', '../..'].map((up) => join(dirname(settings.file), up, directory))
-  const folder = isAbsolute(directory) ? directory : (folders.find((one) => existsSync(one)) ?? folders[0]!)
+  const folder = isAbsolute(directory) ? directory : (folders.find((candidate) => existsSync(candidate)) ?? folders[0]!)
   if (settings.text('class')!.endsWith('SplitYamlProvider'))
     return { settings, folder, extension: settings.text('extension') ?? '.', hasZoneFiles: false }
   return {

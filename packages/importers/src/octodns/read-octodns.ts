@@ -5,13 +5,19 @@ import type { ImportOptions } from '../import-options.ts'
 import { steeredName } from '../names.ts'
 import { createSiteOf, type SiteOf } from '../powerdns/locate-sites.ts'
 import { createComments, recordPieces } from '../record-lines.ts'
-import { startOf } from '../source-value.ts'
+import { startOfFile } from '../source-value.ts'
 import { findZones } from './find-zones.ts'
-import { type OctodnsRecord, title, valuesOf } from './plans.ts'
-import { planOfName, resolveAlias, STEERED, ttlOf, type ZoneNames } from './provider-records.ts'
+import { type OctodnsRecord, octodnsRecordTitle, recordValues } from './plans.ts'
+import {
+  OCTODNS_STEERED_TYPES,
+  octodnsRecordTtl,
+  planOfName,
+  resolveAlias,
+  type ZoneNames,
+} from './provider-records.ts'
 import { DEFAULT_TTL } from './provider-settings.ts'
 import type { OctodnsZone } from './providers.ts'
-import { hasLoneBackslash, rdataOf } from './record-rdata.ts'
+import { formatOctodnsRdata, hasLoneBackslash } from './record-rdata.ts'
 import { YamlFiles } from './yaml-files.ts'
 import { ZoneRecords } from './zone-records.ts'
 
@@ -28,13 +34,13 @@ export function readOctodns(draft: Draft, input: string, options: ImportOptions)
   }
   if (draft.zones.size > 0 || draft.findings.length > 0) return
   const hint = 'give a file that is named like its zone, such as example.com.yaml, or a folder of such files'
-  draft.leaveOut(startOf(input), `${input}: there is no YAML file`, hint)
+  draft.leaveOut(startOfFile(input), `${input}: there is no YAML file`, hint)
 }
 
 /** Reports what the configuration adds to the files of a zone, or does to their records. */
 function reportSources(draft: Draft, zone: OctodnsZone): void {
   const { name, entry, files, settings = [], unread = [], processors = [] } = zone
-  for (const one of settings) one.report(draft)
+  for (const provider of settings) provider.report(draft)
   const hint = 'write the zone as it is served to YAML with octodns-dump, and import that'
   for (const { text, position } of unread) {
     draft.leaveOut(position, `${name}: the source "${text}" has no YAML files for this zone`, hint)
@@ -53,7 +59,7 @@ function reportSources(draft: Draft, zone: OctodnsZone): void {
 function readZone(draft: Draft, source: OctodnsZone, { files, siteOf }: { files: YamlFiles; siteOf: SiteOf }): void {
   const apex = readName(`${source.name}.`)
   if ('problem' in apex) {
-    draft.leaveOut(startOf(source.files[0]!.path), `${source.name}: not a zone`, 'name the file like its zone')
+    draft.leaveOut(startOfFile(source.files[0]!.path), `${source.name}: not a zone`, 'name the file like its zone')
     return
   }
   const records = new ZoneRecords(draft, apex, source)
@@ -70,7 +76,7 @@ function readZone(draft: Draft, source: OctodnsZone, { files, siteOf }: { files:
 }
 
 function addName(zone: SteeredZone, names: ZoneNames, group: readonly OctodnsRecord[]): void {
-  const steered = group.filter(({ type, lua }) => STEERED.includes(type) || lua !== undefined)
+  const steered = group.filter(({ type, lua }) => OCTODNS_STEERED_TYPES.includes(type) || lua !== undefined)
   for (const record of group)
     if (!steered.includes(record)) addRecords(zone, record.owner, resolveAlias(names, record) ?? record)
   // A script of the type LUA exists only to be included by others.
@@ -78,30 +84,36 @@ function addName(zone: SteeredZone, names: ZoneNames, group: readonly OctodnsRec
   if (first === undefined) return
   const { owner, origin } = first
   const canBeCname = !equalNames(owner, zone.apex) && steered.length === group.length
-  const ttls = steered.map((record) => ({ type: record.type, ttl: ttlOf(names, record) }))
+  const ttls = steered.map((record) => ({ type: record.type, ttl: octodnsRecordTtl(names, record) }))
   const plan = planOfName(names, steered, canBeCname)
   if (plan !== undefined) answerWith(zone, { owner, plan, ttls, origin })
   const assumed = steered.find(({ isTtlAssumed, alias }) => isTtlAssumed && alias === undefined)
   if (assumed === undefined || !zone.steer.has(steeredName(owner, zone.apex))) return
   const what = `records without "ttl" get ${DEFAULT_TTL} s, because no configuration with a default_ttl was found`
-  zone.draft.toDo(assumed.view.position, `${title(assumed)}: ${what}`, 'give the configuration of octoDNS as the input')
+  zone.draft.toDo(
+    assumed.view.position,
+    `${octodnsRecordTitle(assumed)}: ${what}`,
+    'give the configuration of octoDNS as the input',
+  )
 }
 
 function addRecords({ draft, lines }: SteeredZone, owner: Name, record: OctodnsRecord): void {
   const { type, ttl, view, origin, alias } = record
   const commentsOf = createComments(origin)
-  const values = alias === undefined ? valuesOf(view) : []
+  const values = alias === undefined ? recordValues(view) : []
   const what = alias === undefined ? 'no values' : 'the alias leads to nothing in this zone'
-  if (values.length === 0) draft.leaveOut(view.position, `${title(record)}: ${what}`, 'correct it in the source')
+  if (values.length === 0)
+    draft.leaveOut(view.position, `${octodnsRecordTitle(record)}: ${what}`, 'correct it in the source')
   for (const value of values) {
     const { position } = value
-    const rdata = rdataOf(type, value)
+    const rdata = formatOctodnsRdata(type, value)
     if (hasLoneBackslash(value)) {
       const why =
         'a single backslash in "regexp" is read as an escape of the master file, but a provider may have served it'
-      draft.change(position, `${title(record)}: ${why}`, 'double it if it belongs to the expression')
+      draft.change(position, `${octodnsRecordTitle(record)}: ${why}`, 'double it if it belongs to the expression')
     }
     if (typeof rdata === 'string') lines.push({ ...commentsOf(value.origin), owner, type, ttl, rdata, position })
-    else draft.leaveOut(position, `${title(record)}: ${rdata.problem}`, 'write it to the master file by hand')
+    else
+      draft.leaveOut(position, `${octodnsRecordTitle(record)}: ${rdata.problem}`, 'write it to the master file by hand')
   }
 }

@@ -20,7 +20,7 @@ const FIELDS: Readonly<Record<string, string>> = {
 }
 
 /** Formats a value of an octoDNS record in presentation format. */
-export function rdataOf(type: string, value: SourceValue): string | { readonly problem: string } {
+export function formatOctodnsRdata(type: string, value: SourceValue): string | { readonly problem: string } {
   if (type === 'TXT' || type === 'SPF')
     return value.text === undefined ? { problem: 'expected a string' } : formatText(value.text)
   if (value.text !== undefined) return value.text

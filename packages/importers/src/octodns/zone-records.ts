@@ -1,8 +1,8 @@
 import { asciiName } from '@windrose/config'
 import { isWithin, type Name, nameKey, readName } from '@windrose/dns'
-import type { Draft, Origin } from '../draft.ts'
+import type { Draft, SourceOrigin } from '../draft.ts'
 import type { SourceValue } from '../source-value.ts'
-import { type OctodnsRecord, title, valuesOf } from './plans.ts'
+import { type OctodnsRecord, octodnsRecordTitle, recordValues } from './plans.ts'
 import { DEFAULT_TTL } from './provider-settings.ts'
 import type { OctodnsZone, RecordFile } from './providers.ts'
 
@@ -45,7 +45,7 @@ export class ZoneRecords {
   #add(record: OctodnsRecord, { replaces }: RecordFile): void {
     const { owner, type, view } = record
     const leave = (why: string, hint: string): undefined =>
-      this.#draft.leaveOut(view.position, `${title(record)}: ${why}`, hint)
+      this.#draft.leaveOut(view.position, `${octodnsRecordTitle(record)}: ${why}`, hint)
     const key = `${nameKey(owner)} ${type}`
     const byHand = 'add it by hand if windrose should serve it'
     if (!isWithin(owner, this.#apex)) leave('the name is outside the zone', CORRECT)
@@ -57,7 +57,7 @@ export class ZoneRecords {
       if (view.at('ttl') !== undefined && view.at('ttl')?.number === undefined) {
         this.#draft.change(
           view.at('ttl')!.position,
-          `${title(record)}: the TTL is not a number; it is ${record.ttl} here`,
+          `${octodnsRecordTitle(record)}: the TTL is not a number; it is ${record.ttl} here`,
         )
       }
       reportOptions(this.#draft, record)
@@ -85,13 +85,13 @@ const PROVIDER_TYPES: ReadonlyMap<string, 'alias' | 'lua'> = new Map([
 
 function byValueType(record: OctodnsRecord): OctodnsRecord[] {
   const kind = PROVIDER_TYPES.get(record.type)
-  const values = valuesOf(record.view)
+  const values = recordValues(record.view)
   if (kind === undefined || values.length === 0) return [record]
   return values.map((value) => ({ ...record, type: value.textAt('type')?.toUpperCase() ?? '', [kind]: value }))
 }
 
 /** The first of several records gets the comments above their name. */
-function joinComments(name: Origin, { above = [], ...own }: Origin): Origin {
+function joinComments(name: SourceOrigin, { above = [], ...own }: SourceOrigin): SourceOrigin {
   return { ...own, above: [name.above ?? [], name.beside ?? [], above].flat() }
 }
 
@@ -104,7 +104,7 @@ function reportOptions(draft: Draft, record: OctodnsRecord): void {
   if (proxied?.flagAt() === true && PROXIABLE_TYPES.has(record.type)) {
     draft.change(
       proxied.position,
-      `${title(record)}: was proxied by Cloudflare; clients now get the origin, without Cloudflare's cache, certificate and protection`,
+      `${octodnsRecordTitle(record)}: was proxied by Cloudflare; clients now get the origin, without Cloudflare's cache, certificate and protection`,
       'make sure that the origin is not a placeholder, may be public and serves clients itself, or keep this name at Cloudflare',
     )
   }
@@ -112,7 +112,7 @@ function reportOptions(draft: Draft, record: OctodnsRecord): void {
     if (['healthcheck', 'ignored', 'lenient'].includes(key) || !hasEffect(key, option)) continue
     const what = /^(in|ex)cluded$/.test(key) ? 'which keeps it from some providers' : 'a setting for another provider'
     const hint = 'check whether windrose needs something like it'
-    draft.change(option.position, `${title(record)}: imported without octodns.${key}, ${what}`, hint)
+    draft.change(option.position, `${octodnsRecordTitle(record)}: imported without octodns.${key}, ${what}`, hint)
   }
 }
 

@@ -1,15 +1,18 @@
 import { joinFamilies } from '../join-families.ts'
-import type { Plan } from '../plan.ts'
+import type { AnswerPlan } from '../plan.ts'
 import type { FindingSubject } from '../plan-by-area.ts'
 
 /** The plan of one or more records with answers of one type. */
 export interface TypedPlan {
   readonly type: string
-  readonly plan: Plan
+  readonly plan: AnswerPlan
 }
 
 /** Joins the plans of the records of a name; undefined if there are none. PowerDNS answers with the results of all of them. */
-export function joinRecords({ draft, position, name }: FindingSubject, plans: readonly TypedPlan[]): Plan | undefined {
+export function joinRecords(
+  { draft, position, name }: FindingSubject,
+  plans: readonly TypedPlan[],
+): AnswerPlan | undefined {
   const byType = [...Map.groupBy(plans, ({ type }) => type)].sort(([a], [b]) => a.localeCompare(b))
   const ofTypes = byType.map(([type, same]) => {
     const joined = same.map(({ plan }) => plan).reduce(joinFamilies)

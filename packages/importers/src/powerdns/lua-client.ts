@@ -1,6 +1,6 @@
 import { CONTINENT_CODES, countryCodes } from '@windrose/geo'
 import { containsAddress, formatPrefix, readPrefix } from '@windrose/ip'
-import { areaOf, areasAround } from '../areas.ts'
+import { areaFromCodes, areasAround } from '../areas.ts'
 import { LuaFault } from './lua/values.ts'
 
 /** What is known of a client, as areas of windrose.yaml. `default` is none of the areas that the code tests. */
@@ -15,7 +15,7 @@ export interface ClientAreas {
 export type AreaLevel = 'network' | 'asn' | 'place'
 
 /** The kind of an area. windrose tests networks first, then AS numbers, then places. */
-export function levelOf(area: string): AreaLevel {
+export function areaLevelOf(area: string): AreaLevel {
   return area.startsWith('asn:') ? 'asn' : readPrefix(area) === undefined ? 'place' : 'network'
 }
 
@@ -37,8 +37,8 @@ export class SampleClient {
     return network === 'default' ? isIpv6 : network.includes(':')
   }
 
-  isInPlace(codes: Parameters<typeof areaOf>[0]): boolean {
-    const area = areaOf(codes)
+  isInPlace(codes: Parameters<typeof areaFromCodes>[0]): boolean {
+    const area = areaFromCodes(codes)
     if (area === undefined) throw new LuaFault(`${Object.values(codes).at(-1)} is not an area`)
     this.#want('place', [area])
     return this.#places().includes(area)

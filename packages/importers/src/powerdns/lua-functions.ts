@@ -1,8 +1,8 @@
 import { formatRtype, Rtype } from '@windrose/dns'
 import type { LuaHost } from './lua/scope.ts'
-import { itemsOf, LuaFault, LuaTable, type LuaValue, numberOf, textOf } from './lua/values.ts'
+import { asLuaNumber, asLuaText, itemsOf, LuaFault, LuaTable, type LuaValue } from './lua/values.ts'
 import type { SampleClient } from './lua-client.ts'
-import { type Picking, pick } from './picks.ts'
+import { type PickContext, pick } from './picks.ts'
 
 /** A property of the client that has too many values to try them all. Code can only compare it, or answer with it. */
 export class ClientProperty {
@@ -24,11 +24,11 @@ class Networks {
 }
 
 /** The contents of the records with an absolute name and a type. Undefined if the name is outside the zone. */
-export type Lookup = (name: string, type: string) => readonly string[] | undefined
+export type RecordLookup = (name: string, type: string) => readonly string[] | undefined
 
 /** What all runs of one record share. */
-export interface RecordRuns extends Picking {
-  readonly lookUp?: Lookup | undefined
+export interface RecordRuns extends PickContext {
+  readonly lookUp?: RecordLookup | undefined
   /** Runs the code of the LUA records that others include, by name. */
   readonly include: (name: string, host: LuaHost) => void
   readonly spend: (steps: number) => void
@@ -95,9 +95,9 @@ export class PowerdnsHost implements LuaHost {
         return itemsOf(found).length > 1 ? pick(this.#record, 'pickrandom', [found]) : found
       }
       case 'dblookup':
-        return this.#lookUpRecords(textOf(first), second === undefined ? '' : formatRtype(numberOf(second)))
+        return this.#lookUpRecords(asLuaText(first), second === undefined ? '' : formatRtype(asLuaNumber(second)))
       case 'include':
-        return void this.#record.include(textOf(first), this)
+        return void this.#record.include(asLuaText(first), this)
       default:
         return pick(this.#record, name, values)
     }
@@ -105,7 +105,7 @@ export class PowerdnsHost implements LuaHost {
 
   operate(own: object, operation: string, [value]: readonly LuaValue[]): LuaValue {
     if (own instanceof Networks && /^addMasks?$/.test(operation)) {
-      for (const mask of itemsOf(value)) own.masks.push(textOf(mask))
+      for (const mask of itemsOf(value)) own.masks.push(asLuaText(mask))
       return own
     }
     if (own instanceof Networks && operation === 'match') {
@@ -115,8 +115,9 @@ export class PowerdnsHost implements LuaHost {
     if (!(own instanceof ClientProperty)) throw new LuaFault('the code can only return what a function has selected')
     if (operation === 'toString') return own
     if (operation === '..' && own.showsAddress) return new ClientProperty('shown')
-    if (operation === '==' && own.of === 'region') return this.#isCode(value) && this.#client.isInRegion(textOf(value))
-    if (operation === '==' && own.of === 'asn') return this.#client.isInAs(textOf(value))
+    if (operation === '==' && own.of === 'region')
+      return this.#isCode(value) && this.#client.isInRegion(asLuaText(value))
+    if (operation === '==' && own.of === 'asn') return this.#client.isInAs(asLuaText(value))
     if (!own.showsAddress || !/^(==|isIPv[46])$/.test(operation)) {
       throw new LuaFault(`windrose cannot steer by what "${operation}" makes of the client's address or location`)
     }
@@ -130,7 +131,7 @@ export class PowerdnsHost implements LuaHost {
 
   /** Whether a text can be equal to a code of PowerDNS. */
   #isCode(value: LuaValue): boolean {
-    const isLower = textOf(value) === textOf(value).toLowerCase()
+    const isLower = asLuaText(value) === asLuaText(value).toLowerCase()
     if (!isLower) this.#reportCapitals()
     return isLower
   }
@@ -155,7 +156,8 @@ export class PowerdnsHost implements LuaHost {
 
   #lookUpRecords(owner: string, type: string): LuaTable {
     const { draft, position, name, lookUp } = this.#record
-    if (!LOOKED_UP.some((one) => one === type)) throw new LuaFault('dblookup() is imported only for A, AAAA and CNAME')
+    if (!LOOKED_UP.some((known) => known === type))
+      throw new LuaFault('dblookup() is imported only for A, AAAA and CNAME')
     const contents = lookUp?.(owner, type)
     if (contents === undefined) throw new LuaFault(`dblookup() asks for ${owner}, which is not in this zone`)
     this.spend(contents.length)
@@ -181,6 +183,6 @@ export class PowerdnsHost implements LuaHost {
 /** Whether any item passes a test. It tests all items, also after a match, so that the client notes each area. */
 function isAny(value: LuaValue, test: (text: string) => boolean): boolean {
   return itemsOf(value)
-    .map((item) => test(textOf(item)))
+    .map((item) => test(asLuaText(item)))
     .includes(true)
 }

@@ -1,13 +1,13 @@
-import { readTarget } from '../names.ts'
-import type { Draw, Plan, PlannedEndpoint, PlanPart } from '../plan.ts'
+import { readEndpointTarget } from '../names.ts'
+import type { AnswerPlan, EndpointDraw, PlannedEndpoint, PlanPart } from '../plan.ts'
 import type { FindingSubject } from '../plan-by-area.ts'
 import { addProbe, type Probe } from '../probe.ts'
 import type { SiteOf } from './locate-sites.ts'
-import { itemsOf, LuaFault, LuaTable, type LuaValue, tableOf, textOf } from './lua/values.ts'
-import { CheckOptions, externalProbe, portProbe, timesOf, urlProbe } from './probes.ts'
+import { asLuaTable, asLuaText, itemsOf, LuaFault, LuaTable, type LuaValue } from './lua/values.ts'
+import { CheckOptions, externalProbe, portProbe, probeTiming, urlProbe } from './probes.ts'
 
 /** The record for which answers are selected. */
-export interface Picking extends FindingSubject {
+export interface PickContext extends FindingSubject {
   readonly type: string
   /** How names in an answer are served. */
   readonly as: 'cname' | 'alias'
@@ -15,25 +15,25 @@ export interface Picking extends FindingSubject {
 }
 
 /** Converts a value to a plan: the value itself, or what a function selected. Undefined for no answer. */
-export function planOfValue(picking: Picking, value: LuaValue): Plan | undefined {
-  if (typeof value === 'object' && ('draw' in value || 'by' in value)) return value as Plan
+export function planOfValue(picking: PickContext, value: LuaValue): AnswerPlan | undefined {
+  if (typeof value === 'object' && ('draw' in value || 'by' in value)) return value as AnswerPlan
   const endpoints = endpointsOf(picking, value)
   return endpoints.length === 0 ? undefined : { draw: 'all', endpoints, panic: 0 }
 }
 
-function endpointsOf({ type, as }: Picking, value: LuaValue): PlannedEndpoint[] {
+function endpointsOf({ type, as }: PickContext, value: LuaValue): PlannedEndpoint[] {
   // An empty text is no answer.
   return itemsOf(value === '' ? undefined : value).map((item) => {
-    const text = textOf(item)
+    const text = asLuaText(item)
     const isName = type === 'CNAME'
-    const target = readTarget(isName && !text.endsWith('.') ? `${text}.` : text)
+    const target = readEndpointTarget(isName && !text.endsWith('.') ? `${text}.` : text)
     const isOfType = isName ? target?.as !== undefined : target?.target.includes(':') === (type === 'AAAA')
     if (target === undefined || !isOfType) throw new LuaFault(`"${text}" is not of the type ${type}`)
     return isName ? { ...target, as } : target
   })
 }
 
-const DRAWS: ReadonlyMap<string, Draw['draw']> = new Map([
+const DRAWS: ReadonlyMap<string, EndpointDraw['draw']> = new Map([
   ['all', 'all'],
   ['pickrandom', 'weighted'],
   ['pickhashed', 'consistent'],
@@ -48,7 +48,7 @@ const DRAWS: ReadonlyMap<string, Draw['draw']> = new Map([
  * Converts a call of a PowerDNS function that selects answers. With a hash, clients keep their answer in windrose too, but it may
  * be another one than before.
  */
-export function pick(picking: Picking, name: string, values: readonly LuaValue[]): Plan {
+export function pick(picking: PickContext, name: string, values: readonly LuaValue[]): AnswerPlan {
   const [first, second, third] = values
   const draw = DRAWS.get(name)
   if (draw !== undefined && /^pick(w|ch)/.test(name)) {
@@ -69,8 +69,8 @@ export function pick(picking: Picking, name: string, values: readonly LuaValue[]
     case 'ifurlup':
       return pickUp(picking, itemsOf(second), third, (options) => urlProbe(picking, first, options))
     case 'ifurlextup': {
-      const urls = new Map(itemsOf(first).flatMap((group) => [...tableOf(group).fields]))
-      const sets = itemsOf(first).map((group) => new LuaTable([...tableOf(group).fields.keys()]))
+      const urls = new Map(itemsOf(first).flatMap((group) => [...asLuaTable(group).fields]))
+      const sets = itemsOf(first).map((group) => new LuaTable([...asLuaTable(group).fields.keys()]))
       return pickUp(picking, sets, second, (options, address) => externalProbe(picking, urls.get(address), options))
     }
     default:
@@ -93,14 +93,14 @@ const REASONS: ReadonlyMap<string, string> = new Map([
 
 /** Selects among healthy endpoints, from the first set that has any. */
 function pickUp(
-  picking: Picking,
+  picking: PickContext,
   values: readonly LuaValue[],
   table: LuaValue,
   probeOf: (options: CheckOptions, address: string) => Probe,
-): Plan {
+): AnswerPlan {
   const { draft, position } = picking
   const options = new CheckOptions(table)
-  const times = timesOf(picking, options)
+  const times = probeTiming(picking, options)
   const selector = options.text('selector') ?? 'random'
   const backup = options.text('backupSelector') ?? selector
   if (backup !== selector) {
@@ -112,7 +112,7 @@ function pickUp(
   if (sets.length > 1) {
     draft.change(position, `${picking.name}: when all sets are down, windrose answers from the first one, not from all`)
   }
-  const plans = sets.map((set): Plan => {
+  const plans = sets.map((set): AnswerPlan => {
     const endpoints = endpointsOf(picking, set).map((endpoint) => {
       const probe = probeOf(options, endpoint.target)
       return { ...endpoint, checks: [addProbe(draft, { ...times, ...probe }, { position })] }
@@ -128,8 +128,8 @@ function pickUp(
 }
 
 /** The plan of `pickclosest`. PowerDNS looks up the location of each address; here each location becomes a site with coordinates. */
-function closest({ siteOf }: Picking, endpoints: readonly PlannedEndpoint[]): Plan {
-  const sites = new Map<string, PlanPart & { readonly plan: Draw }>()
+function closest({ siteOf }: PickContext, endpoints: readonly PlannedEndpoint[]): AnswerPlan {
+  const sites = new Map<string, PlanPart & { readonly plan: EndpointDraw }>()
   for (const endpoint of endpoints) {
     const site = siteOf(endpoint.target)
     if (site === undefined) throw new LuaFault(`no database knows where ${endpoint.target} is`)

@@ -1,19 +1,19 @@
 import type { Word } from '@windrose/dns'
 import { valueKey } from '../draft.ts'
-import type { Plan } from '../plan.ts'
+import type { AnswerPlan } from '../plan.ts'
 import { type FindingSubject, planByArea } from '../plan-by-area.ts'
 import { compileLua } from './lua/compile-lua.ts'
 import { LuaFault, type LuaValue } from './lua/values.ts'
-import { type AreaLevel, type ClientAreas, levelOf, SampleClient } from './lua-client.ts'
-import { ClientProperty, type Lookup, PowerdnsHost, type RecordRuns } from './lua-functions.ts'
-import { type Picking, planOfValue } from './picks.ts'
+import { type AreaLevel, areaLevelOf, type ClientAreas, SampleClient } from './lua-client.ts'
+import { ClientProperty, PowerdnsHost, type RecordLookup, type RecordRuns } from './lua-functions.ts'
+import { type PickContext, planOfValue } from './picks.ts'
 
 /** The code of a LUA record, with its context. */
-export interface CodeToRun extends Picking {
+export interface CodeToRun extends PickContext {
   readonly code: string
   /** Returns the code of the LUA records that others include, by name. */
   readonly included: (name: string) => readonly string[]
-  readonly lookUp?: Lookup
+  readonly lookUp?: RecordLookup
 }
 
 /** Thrown when a record answers with the address of the client. */
@@ -23,7 +23,7 @@ export class ShownClient extends LuaFault {}
  * Finds the plan of a record by running its code for one client of each area that it tests, and for one outside all of them.
  * Throws a LuaFault for unsupported code.
  */
-export function planOfCode(source: CodeToRun): Plan | undefined {
+export function planOfCode(source: CodeToRun): AnswerPlan | undefined {
   const { draft, position, name, type } = source
   if (!['A', 'AAAA', 'CNAME'].includes(type)) {
     if (type === 'TXT' && showsClient(source)) throw new ShownClient(SHOWN)
@@ -31,9 +31,9 @@ export function planOfCode(source: CodeToRun): Plan | undefined {
   }
   if (showsClient(source)) throw new ShownClient(SHOWN)
   const runs = new Runs(source)
-  const answers = new Map<string, Plan | undefined>()
+  const answers = new Map<string, AnswerPlan | undefined>()
   for (const area of runs.wanted) {
-    const areas = { ...NOWHERE, [levelOf(area)]: area }
+    const areas = { ...NOWHERE, [areaLevelOf(area)]: area }
     const { plan, asked } = runs.answer(areas)
     const ofIpv6 = asked.has('family') ? runs.answer({ ...areas, isIpv6: true }).plan : undefined
     if (plan !== undefined && ofIpv6 !== undefined && valueKey(plan) !== valueKey(ofIpv6)) {
@@ -95,13 +95,13 @@ class Runs {
     return { value: this.#code(new PowerdnsHost(this.#record, client)), asked: client.asked }
   }
 
-  answer(areas: ClientAreas): { readonly plan: Plan | undefined; readonly asked: SampleClient['asked'] } {
+  answer(areas: ClientAreas): { readonly plan: AnswerPlan | undefined; readonly asked: SampleClient['asked'] } {
     const { value, asked } = this.run(areas)
     return { plan: planOfValue(this.#record, value), asked }
   }
 
   /** Whether clients of a network or AS may get another answer because of what windrose tests later: their AS or their place. */
-  differsWithin(areas: ClientAreas, plan: Plan | undefined, asked: SampleClient['asked']): boolean {
+  differsWithin(areas: ClientAreas, plan: AnswerPlan | undefined, asked: SampleClient['asked']): boolean {
     const hasNetwork = areas.network !== 'default'
     if (!(hasNetwork && asked.has('asn')) && !((hasNetwork || areas.asn !== 'default') && asked.has('place')))
       return false
@@ -116,7 +116,7 @@ class Runs {
 
   /** Includes the areas that are found meanwhile. */
   *#areasOf(level: AreaLevel): Generator<string> {
-    for (const area of this.wanted) if (area === 'default' || levelOf(area) === level) yield area
+    for (const area of this.wanted) if (area === 'default' || areaLevelOf(area) === level) yield area
   }
 }
 
@@ -142,8 +142,8 @@ export function unlessFault<T>({ draft, position, name }: FindingSubject, conver
 export function codeOf(rdata: readonly Word[]): string {
   return rdata.slice(1).reduce((code, { text }, i) => {
     const isSplit = i > 0 && rdata[i]!.text.length >= 255
-    const own = text.replace(/\\(\d{3}|[\s\S])/g, (_, one: string) =>
-      /\d/.test(one) ? String.fromCharCode(Number(one)) : one,
+    const own = text.replace(/\\(\d{3}|[\s\S])/g, (_, escaped: string) =>
+      /\d/.test(escaped) ? String.fromCharCode(Number(escaped)) : escaped,
     )
     return `${code}${isSplit || code === '' ? '' : ' '}${own}`
   }, '')

@@ -3,7 +3,7 @@ import { readAddress } from '@windrose/ip'
 import { section, type YamlValue } from '../draft.ts'
 import type { FindingSubject } from '../plan-by-area.ts'
 import { addScript, type Probe } from '../probe.ts'
-import { LuaFault, type LuaValue, tableOf, textOf } from './lua/values.ts'
+import { asLuaTable, asLuaText, LuaFault, type LuaValue } from './lua/values.ts'
 
 /** The options of `ifportup`, `ifurlup` or `ifurlextup`. It remembers which were read, so that none is dropped in silence. */
 export class CheckOptions {
@@ -15,7 +15,7 @@ export class CheckOptions {
   readonly #read = new Set(['failOnIncompleteCheck'])
 
   constructor(table: LuaValue) {
-    this.#fields = table === undefined ? new Map() : tableOf(table).fields
+    this.#fields = table === undefined ? new Map() : asLuaTable(table).fields
   }
 
   value(key: string): LuaValue {
@@ -25,7 +25,7 @@ export class CheckOptions {
 
   text(key: string): string | undefined {
     const value = this.value(key)
-    return value === undefined ? undefined : textOf(value)
+    return value === undefined ? undefined : asLuaText(value)
   }
 
   number(key: string, usual: number): number {
@@ -44,7 +44,7 @@ export class CheckOptions {
 const TIMEOUT_MAX = 10
 
 /** The settings that all types of checks have. */
-export function timesOf({ draft, position, name }: FindingSubject, options: CheckOptions): Omit<Probe, 'type'> {
+export function probeTiming({ draft, position, name }: FindingSubject, options: CheckOptions): Omit<Probe, 'type'> {
   const wanted = options.number('timeout', 2)
   const timeout = Math.min(wanted, TIMEOUT_MAX)
   if (wanted > timeout) draft.change(position, `${name}: checks wait ${timeout} s, not ${wanted} s`, 'set "timeout"')
@@ -54,7 +54,7 @@ export function timesOf({ draft, position, name }: FindingSubject, options: Chec
 
 /** The probe of `ifportup`. */
 export function portProbe(port: LuaValue, options: CheckOptions): Probe {
-  return { type: 'tcp', port: Number(textOf(port)), source: sourceOf(options) }
+  return { type: 'tcp', port: Number(asLuaText(port)), source: sourceOf(options) }
 }
 
 function sourceOf(options: CheckOptions): string | undefined {
@@ -66,7 +66,7 @@ function sourceOf(options: CheckOptions): string | undefined {
 
 /** The probe of `ifurlup`. */
 export function urlProbe({ draft, position, name }: FindingSubject, value: LuaValue, options: CheckOptions): Probe {
-  const text = textOf(value)
+  const text = asLuaText(value)
   const url = URL.canParse(text) ? new URL(text) : undefined
   if (url === undefined || !/^https?:$/.test(url.protocol)) throw new LuaFault(`${text} is not an http or https URL`)
   const isTls = url.protocol === 'https:'
@@ -102,8 +102,8 @@ function headersOf({ username, password }: URL, options: CheckOptions): Map<stri
     Authorization: login === ':' ? undefined : `Basic ${Buffer.from(login).toString('base64')}`,
   })
   const own = options.value('headers')
-  for (const [key, value] of own === undefined ? [] : tableOf(own).fields) {
-    headers.set(key.replaceAll('_', '-'), textOf(value))
+  for (const [key, value] of own === undefined ? [] : asLuaTable(own).fields) {
+    headers.set(key.replaceAll('_', '-'), asLuaText(value))
   }
   return headers
 }
@@ -111,7 +111,7 @@ function headersOf({ username, password }: URL, options: CheckOptions): Map<stri
 /** The probe of `ifurlextup`. Its URL is on another server, so a command checks it. */
 export function externalProbe({ draft, position }: FindingSubject, url: LuaValue, options: CheckOptions): Probe {
   const script = addScript(draft, 'url-is-up', URL_IS_UP, position)
-  const command = [script, textOf(url), options.text('httpcode') ?? '200', options.text('stringmatch') ?? []]
+  const command = [script, asLuaText(url), options.text('httpcode') ?? '200', options.text('stringmatch') ?? []]
   return { type: 'command', command: command.flat() }
 }
 

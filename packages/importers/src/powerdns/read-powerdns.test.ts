@@ -117,7 +117,8 @@ test.each<[string, object]>([
 })
 
 test('equal A and AAAA records become one service, including plain addresses', async () => {
-  const pick = (one: string, other: string): string => `";if country('DE') then return '${one}' end return '${other}'"`
+  const pick = (first: string, other: string): string =>
+    `";if country('DE') then return '${first}' end return '${other}'"`
   const { services } = await powerdns(`both LUA A ${pick('192.0.2.1', '192.0.2.2')}
 both LUA AAAA ${pick('2001:db8::1', '2001:db8::2')}
 mixed LUA A ${pick('192.0.2.3', '192.0.2.4')}

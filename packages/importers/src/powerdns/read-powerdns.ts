@@ -5,19 +5,19 @@ import { splitString } from '../character-strings.ts'
 import type { Draft } from '../draft.ts'
 import type { ImportOptions } from '../import-options.ts'
 import { listFolder } from '../input-files.ts'
-import { commentsAbove, type Dialect, quote, readPieces } from '../master-file.ts'
-import { readTarget } from '../names.ts'
+import { commentsOfPieces, type MasterFileDialect, quoteRecord, readPieces } from '../master-file.ts'
+import { readEndpointTarget } from '../names.ts'
 import type { MasterRecord, Piece } from '../piece.ts'
-import type { Plan } from '../plan.ts'
+import type { AnswerPlan } from '../plan.ts'
 import { recordPiece } from '../record-lines.ts'
 import { isGeoipFile, readGeoipFile } from './geoip/read-geoip.ts'
 import { joinRecords, type TypedPlan } from './join-records.ts'
 import { createSiteOf, type SiteOf } from './locate-sites.ts'
 import { LuaFault } from './lua/values.ts'
-import type { Lookup } from './lua-functions.ts'
+import type { RecordLookup } from './lua-functions.ts'
 import { codeOf, planOfCode, ShownClient, unlessFault } from './plan-of-code.ts'
 
-const DIALECT: Dialect = {
+const DIALECT: MasterFileDialect = {
   restoresTtl: false,
   beginsAtOrigin: false,
   firstTtl: '3600',
@@ -50,13 +50,13 @@ function filesOf(pieces: readonly Piece[]): string[] {
 
 const HINT = 'give a master file, the YAML file of the geoip backend, or a folder of such files'
 
-interface Reading {
+interface PowerdnsContext {
   readonly siteOf: SiteOf
   /** The file of each zone, by the key of its apex. */
   readonly read: Map<string, string>
 }
 
-function readZone(draft: Draft, path: string, { siteOf, read }: Reading): void {
+function readZone(draft: Draft, path: string, { siteOf, read }: PowerdnsContext): void {
   const name = basename(path).replace(/^db\.|\.(zone|db|hosts|txt)$/g, '')
   const guess = readName(`${name}.`)
   const origin = 'problem' in guess ? ROOT : guess
@@ -98,7 +98,7 @@ function steerOwner(zone: Zone, group: readonly SteeredPiece[]): (readonly [Piec
   const isAlone = !equalNames(owner, apex) && group.every((piece) => isDynamic(piece) || isPlain(piece))
   const shown: SteeredPiece[] = []
   const plans = group.filter(isDynamic).flatMap((piece): TypedPlan[] => {
-    const plan = unlessFault({ draft, position: piece.position, name: quote(piece.text) }, () => {
+    const plan = unlessFault({ draft, position: piece.position, name: quoteRecord(piece.text) }, () => {
       try {
         return planOf(zone, piece, isAlone ? 'cname' : 'alias')
       } catch (error) {
@@ -113,15 +113,15 @@ function steerOwner(zone: Zone, group: readonly SteeredPiece[]): (readonly [Piec
   const gone = [...group.filter(isDynamic), ...(plans.length > 0 ? plain : [])]
   const before = zone.lines.length
   const { position } = first
-  const origin = { position, above: commentsAbove(gone), beside: first.record.comment }
+  const origin = { position, above: commentsOfPieces(gone), beside: first.record.comment }
   const leave = (piece: Piece, why: string): undefined =>
-    draft.leaveOut(piece.position, `${quote(piece.text)}: ${why}`, 'steer the name by hand')
+    draft.leaveOut(piece.position, `${quoteRecord(piece.text)}: ${why}`, 'steer the name by hand')
   if (!isWithin(owner, apex)) leave(first, 'the name is not in the zone')
   else if (plans.length > 0) {
     for (const piece of shown) leave(piece, 'a name cannot both be steered and answer with the address of the client')
     const fixed = plain.flatMap((piece): TypedPlan[] => {
       const { type, rdata } = piece.record
-      const target = readTarget(rdata[0]?.text ?? '')
+      const target = readEndpointTarget(rdata[0]?.text ?? '')
       if (target === undefined || target.as !== undefined) return leave(piece, 'not an address') ?? []
       return [{ type, plan: { draw: 'all', endpoints: [target], panic: 0 } }]
     })
@@ -139,7 +139,7 @@ function typeOf({ type, rdata }: MasterRecord): string {
 }
 
 /** The plan of a LUA or ALIAS record. Records with the content type LUA exist only to be included by others. */
-function planOf(zone: Zone, { record, position }: SteeredPiece, as: 'cname' | 'alias'): Plan | undefined {
+function planOf(zone: Zone, { record, position }: SteeredPiece, as: 'cname' | 'alias'): AnswerPlan | undefined {
   const { draft, apex, siteOf, owners } = zone
   const [word] = record.rdata
   if (record.type === 'ALIAS') {
@@ -152,12 +152,12 @@ function planOf(zone: Zone, { record, position }: SteeredPiece, as: 'cname' | 'a
   const included = (name: string): string[] => {
     const owner = readName(name, apex)
     const found = 'problem' in owner ? [] : (owners.get(nameKey(owner)) ?? [])
-    return found.flatMap((one) => (typeOf(one.record) === 'LUA' ? codeOf(one.record.rdata) : []))
+    return found.flatMap((piece) => (typeOf(piece.record) === 'LUA' ? codeOf(piece.record.rdata) : []))
   }
-  const lookUp: Lookup = (name, wanted) => {
+  const lookUp: RecordLookup = (name, wanted) => {
     const owner = readName(name, ROOT)
     if ('problem' in owner || !isWithin(owner, apex)) return undefined
-    const found = (owners.get(nameKey(owner)) ?? []).filter((one) => one.record.type === wanted)
+    const found = (owners.get(nameKey(owner)) ?? []).filter((piece) => piece.record.type === wanted)
     return found.map(({ record: { rdata, origin } }) => {
       const text = rdata[0]?.text ?? ''
       const target = wanted === 'CNAME' ? readName(text, origin) : undefined

@@ -1,4 +1,4 @@
-import { type Entry, EntryReader, type Word } from '@windrose/dns'
+import { EntryReader, type MasterFileEntry, type Word } from '@windrose/dns'
 import { splitString } from '../character-strings.ts'
 import { isPlaceholder } from './provider-services.ts'
 
@@ -85,14 +85,14 @@ function quoteText(_: string, head: string, text: string): string {
   return `${head}"${text.trimEnd()}"`
 }
 
-function respellDirective(file: Export, { words }: Entry): Respelt {
+function respellDirective(file: Export, { words }: MasterFileEntry): Respelt {
   const [directive, ...rest] = words.map(formatWord) as [string, ...string[]]
   file.hasTtl ||= directive.toUpperCase() === '$TTL'
   const lacksDot = directive.toUpperCase() === '$ORIGIN' && rest.join(' ').toLowerCase() === file.zone
   return { words: lacksDot ? [directive, `${file.zone}.`] : [directive, ...rest] }
 }
 
-function respellRecord(file: Export, { words, isIndented }: Entry, own: string): Respelt {
+function respellRecord(file: Export, { words, isIndented }: MasterFileEntry, own: string): Respelt {
   const headAt = isIndented ? 0 : 1
   let typeAt = headAt
   while (typeAt < words.length - 1 && /^(\d\w*|IN|AWS|AZURE|\[AGE:\d+\])$/i.test(words[typeAt]!.text)) typeAt++

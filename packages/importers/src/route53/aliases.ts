@@ -1,7 +1,7 @@
 import { formatName, type Name } from '@windrose/dns'
 import { valueKey } from '../draft.ts'
 import { joinAlike, joinFamilies } from '../join-families.ts'
-import type { Plan, PlannedEndpoint } from '../plan.ts'
+import type { AnswerPlan, PlannedEndpoint } from '../plan.ts'
 import type { FindingSubject } from '../plan-by-area.ts'
 
 /** How a name outside the zone is served: as a CNAME, or with its addresses. */
@@ -15,17 +15,17 @@ interface AliasedName extends FindingSubject {
   /** Whether the name can become a CNAME. It cannot at the apex, nor beside other types. */
   readonly canBeCname: boolean
   /** Returns a plan for each type that the name has, A before AAAA. */
-  readonly plansOf: (as: ServedAs) => readonly Plan[]
+  readonly plansOf: (as: ServedAs) => readonly AnswerPlan[]
 }
 
 /** Joins the types of a name. Names outside the zone become CNAMEs if nothing stands beside them. */
-export function planWithAliases({ draft, position, name, canBeCname, plansOf }: AliasedName): Plan | undefined {
+export function planWithAliases({ draft, position, name, canBeCname, plansOf }: AliasedName): AnswerPlan | undefined {
   const named = canBeCname ? plansOf('cname') : []
-  const isMixed = new Set(named.flatMap(endpointsOf).map((endpoint) => endpoint.as)).size > 1
+  const isMixed = new Set(named.flatMap(plannedEndpoints).map((endpoint) => endpoint.as)).size > 1
   const plans = canBeCname && !isMixed ? named : plansOf('alias')
   const [first, second] = plans
   if (first === undefined || second === undefined) return first
-  if (plans.flatMap(endpointsOf).every((endpoint) => endpoint.as === undefined)) return plans.reduce(joinFamilies)
+  if (plans.flatMap(plannedEndpoints).every((endpoint) => endpoint.as === undefined)) return plans.reduce(joinFamilies)
   // A name outside the zone has addresses of both families: IPv4 and IPv6 clients must get it in the same way.
   const joined = namesKey(first) === namesKey(second) ? joinAlike(first, second) : undefined
   if (joined !== undefined) return joined
@@ -35,7 +35,7 @@ export function planWithAliases({ draft, position, name, canBeCname, plansOf }: 
 }
 
 /** The plan of an alias whose target is outside the zone. */
-export function outsideAlias({ draft, position, name }: FindingSubject, target: Name, as: ServedAs): Plan {
+export function outsideAlias({ draft, position, name }: FindingSubject, target: Name, as: ServedAs): AnswerPlan {
   if (as === 'alias') {
     const what = `all clients get the IPv4 and IPv6 addresses that this server resolves for ${formatName(target)}`
     draft.change(position, `${name}: ${what}`, 'set "server.resolvers"')
@@ -44,7 +44,7 @@ export function outsideAlias({ draft, position, name }: FindingSubject, target: 
 }
 
 /** A key that is equal for plans that differ only in their addresses. */
-function namesKey(plan: Plan): string {
+function namesKey(plan: AnswerPlan): string {
   const names = (endpoints: readonly PlannedEndpoint[]) => endpoints.filter(({ as }) => as !== undefined)
   if ('draw' in plan) return valueKey({ ...plan, endpoints: names(plan.endpoints) })
   const sites = [...plan.sites].map(([site, { weight, bias, plan: inner }]) => [site, weight, bias, namesKey(inner)])
@@ -52,6 +52,6 @@ function namesKey(plan: Plan): string {
 }
 
 /** All endpoints of a plan, at any depth. */
-export function endpointsOf(plan: Plan): readonly PlannedEndpoint[] {
-  return 'draw' in plan ? plan.endpoints : [...plan.sites.values()].flatMap((part) => endpointsOf(part.plan))
+export function plannedEndpoints(plan: AnswerPlan): readonly PlannedEndpoint[] {
+  return 'draw' in plan ? plan.endpoints : [...plan.sites.values()].flatMap((part) => plannedEndpoints(part.plan))
 }

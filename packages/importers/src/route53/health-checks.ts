@@ -5,7 +5,7 @@ import { type Draft, section, valueKey, type YamlValue } from '../draft.ts'
 import type { PlannedEndpoint } from '../plan.ts'
 import { addProbe } from '../probe.ts'
 import type { SourceValue } from '../source-value.ts'
-import { fixedAnswer, type HealthChecks, type Owners, type RecordSet } from './record-sets.ts'
+import { fixedAnswer, type HealthChecks, type RecordSet, type SetsByOwner } from './record-sets.ts'
 
 /** A record set that uses a health check. */
 export interface CheckedSet {
@@ -17,11 +17,11 @@ export interface CheckedSet {
 interface Source {
   readonly draft: Draft
   readonly checks: HealthChecks
-  readonly owners: Owners
+  readonly owners: SetsByOwner
 }
 
 /** The check rules for endpoints that use a health check. Empty if the health check always counts as healthy. */
-export function rulesOf(source: Source, { id, position, targets }: CheckedSet): readonly YamlValue[] {
+export function healthCheckRules(source: Source, { id, position, targets }: CheckedSet): readonly YamlValue[] {
   const { draft, checks, owners } = source
   const config = checks.get(id)
   if (config === undefined) {
@@ -33,7 +33,7 @@ export function rulesOf(source: Source, { id, position, targets }: CheckedSet): 
   const answered = new Set(targets.map(({ target }) => key(target)))
   const isAnswered = (probed: string): boolean => {
     const found = fixedAnswer(owners, probed)
-    return answered.has(key(probed)) || (found.length > 0 && found.every((one) => answered.has(key(one))))
+    return answered.has(key(probed)) || (found.length > 0 && found.every((address) => answered.has(key(address))))
   }
   const others = probedBy(checks, id, []).filter((probed) => !isAnswered(probed))
   if (others.length > 0) {

@@ -1,35 +1,35 @@
 import { equalNames, formatName, type Name, nameKey } from '@windrose/dns'
-import { areaOf, areasAround } from '../areas.ts'
+import { areaFromCodes, areasAround } from '../areas.ts'
 import type { Draft, YamlValue } from '../draft.ts'
-import { entryName, freeName, readTarget } from '../names.ts'
-import type { Area, Plan, PlannedEndpoint, PlanPart } from '../plan.ts'
-import { endpointsOf, outsideAlias, planWithAliases, type ServedAs } from './aliases.ts'
-import { guessTargetHealth, rulesOf } from './health-checks.ts'
-import { type HealthChecks, type Owners, type RecordSet, readRoute53Name } from './record-sets.ts'
-import { REGIONS } from './regions.ts'
+import { entryName, freeName, readEndpointTarget } from '../names.ts'
+import type { AnswerPlan, Area, PlannedEndpoint, PlanPart } from '../plan.ts'
+import { outsideAlias, plannedEndpoints, planWithAliases, type ServedAs } from './aliases.ts'
+import { guessTargetHealth, healthCheckRules } from './health-checks.ts'
+import { type HealthChecks, type RecordSet, readRoute53Name, type SetsByOwner } from './record-sets.ts'
+import { AWS_REGIONS } from './regions.ts'
 
 /** The data of a hosted zone. */
 export interface HostedZone {
   readonly draft: Draft
   readonly apex: Name
-  readonly owners: Owners
+  readonly owners: SetsByOwner
   readonly checks: HealthChecks
   /** The prefixes of each location in CIDR collections. */
   readonly blocks: ReadonlyMap<string, readonly string[]>
 }
 
 /** The types of Route 53 records that can become steered names. */
-export const STEERED: readonly string[] = ['A', 'AAAA', 'CNAME']
+export const ROUTE53_STEERED_TYPES: readonly string[] = ['A', 'AAAA', 'CNAME']
 
 /** The plan of a name; undefined if it has no answer. */
-export function planOf(zone: HostedZone, owner: Name): Plan | undefined {
+export function planOfRoute53Name(zone: HostedZone, owner: Name): AnswerPlan | undefined {
   const sets = zone.owners.get(nameKey(owner)) ?? []
   return planWithAliases({
     draft: zone.draft,
     position: (sets.find(({ type }) => type === 'AAAA') ?? sets.at(-1)!).position,
     name: formatName(owner).slice(0, -1),
-    canBeCname: !equalNames(owner, zone.apex) && sets.every(({ type }) => STEERED.includes(type)),
-    plansOf: (as) => STEERED.flatMap((type) => planOfType({ zone, type, as, open: [] }, owner) ?? []),
+    canBeCname: !equalNames(owner, zone.apex) && sets.every(({ type }) => ROUTE53_STEERED_TYPES.includes(type)),
+    plansOf: (as) => ROUTE53_STEERED_TYPES.flatMap((type) => planOfType({ zone, type, as, open: [] }, owner) ?? []),
   })
 }
 
@@ -41,7 +41,7 @@ interface Question {
   readonly open: readonly string[]
 }
 
-function planOfType(question: Question, owner: Name): Plan | undefined {
+function planOfType(question: Question, owner: Name): AnswerPlan | undefined {
   const { zone, type, open } = question
   const key = nameKey(owner)
   const sets = (zone.owners.get(key) ?? []).filter((set) => set.type === type)
@@ -59,7 +59,7 @@ function planOfType(question: Question, owner: Name): Plan | undefined {
 function route(
   { draft, blocks }: HostedZone,
   sites: Map<string, PlanPart & { readonly set: RecordSet }>,
-): Plan | undefined {
+): AnswerPlan | undefined {
   const parts = [...sites]
   const [first] = parts
   if (first === undefined) return undefined
@@ -94,23 +94,29 @@ function route(
 function nearestPlan(
   draft: Draft,
   parts: readonly (readonly [string, PlanPart & { readonly set: RecordSet }])[],
-): Plan {
+): AnswerPlan {
   const sites = new Map<string, PlanPart>()
   const isMeasured = parts[0]![1].set.view.at('Region') !== undefined
   for (const [site, { plan, set }] of parts) {
     const { view, position } = set
     const proximity = view.at('GeoProximityLocation')
     const [latitude, longitude] = ['Latitude', 'Longitude'].map((key) => proximity?.numberAt('Coordinates', key))
-    const at = latitude === undefined || longitude === undefined ? REGIONS.get(site) : ([latitude, longitude] as const)
+    const at =
+      latitude === undefined || longitude === undefined ? AWS_REGIONS.get(site) : ([latitude, longitude] as const)
     const bias = proximity?.numberAt('Bias')
     if (at !== undefined) sites.set(draft.site(site, at), { plan, ...(bias === undefined ? {} : { bias }) })
-    else draft.leaveOut(position, `${title(set)}: unknown location of ${site}`, 'add a site with "at", and the pool')
+    else
+      draft.leaveOut(
+        position,
+        `${recordSetTitle(set)}: unknown location of ${site}`,
+        'add a site with "at", and the pool',
+      )
   }
   if (isMeasured) {
     const hint = 'run an agent near your users in each region; without agents the nearest site serves'
     draft.toDo(
       parts[0]![1].set.position,
-      `${title(parts[0]![1].set)}: windrose measures latency from your own agents`,
+      `${recordSetTitle(parts[0]![1].set)}: windrose measures latency from your own agents`,
       hint,
     )
   }
@@ -124,15 +130,16 @@ function areasOf(draft: Draft, blocks: HostedZone['blocks'], set: RecordSet): re
     if (location === '*') return ['default']
     const hint = 'import with --cidr-blocks FILE, the output of "aws route53 list-cidr-blocks"'
     if (!blocks.has(location))
-      draft.leaveOut(position, `${title(set)}: the prefixes of ${location} are not known`, hint)
+      draft.leaveOut(position, `${recordSetTitle(set)}: the prefixes of ${location} are not known`, hint)
     return blocks.get(location) ?? []
   }
   const [continent, country, subdivision] = ['ContinentCode', 'CountryCode', 'SubdivisionCode'].map((key) =>
     view.textAt('GeoLocation', key),
   )
   if (country === '*') return ['default']
-  const area = areaOf({ continent, country, subdivision })
-  if (area === undefined) draft.leaveOut(position, `${title(set)}: unknown area`, 'add it to the areas of the service')
+  const area = areaFromCodes({ continent, country, subdivision })
+  if (area === undefined)
+    draft.leaveOut(position, `${recordSetTitle(set)}: unknown area`, 'add it to the areas of the service')
   return area === undefined ? [] : [area]
 }
 
@@ -148,7 +155,7 @@ function withFallbacks(
 ): Map<string, Area> {
   const last = areas.get('default') ?? all
   if (!areas.has('default')) {
-    draft.noAnswer(set.position, title(set), 'default')
+    draft.noAnswer(set.position, recordSetTitle(set), 'default')
   }
   const around = (area: string): string[] => areasAround(area).flatMap((outer) => areas.get(outer) ?? [])
   const own = [...areas].filter(([area]) => area !== 'default')
@@ -161,17 +168,19 @@ function withFallbacks(
 }
 
 /** The plan of a single set: its values, another name of the zone, or a name outside. */
-function planOfSet(question: Question, set: RecordSet): Plan | undefined {
+function planOfSet(question: Question, set: RecordSet): AnswerPlan | undefined {
   const { zone, type, as } = question
   const { draft } = zone
   const { view, position } = set
   const id = view.textAt('HealthCheckId') ?? view.textAt('HealthCheckId', 'Ref')
-  const checked = (plan: Plan): Plan =>
-    id === undefined ? plan : withChecks(plan, rulesOf(zone, { id, position, targets: endpointsOf(plan) }))
+  const checked = (plan: AnswerPlan): AnswerPlan =>
+    id === undefined
+      ? plan
+      : withChecks(plan, healthCheckRules(zone, { id, position, targets: plannedEndpoints(plan) }))
   if (view.at('TrafficPolicyInstanceId') !== undefined) {
     draft.change(
       position,
-      `${title(set)}: made by a traffic policy, which is not in this file`,
+      `${recordSetTitle(set)}: made by a traffic policy, which is not in this file`,
       'write its tree by hand',
     )
   }
@@ -179,11 +188,11 @@ function planOfSet(question: Question, set: RecordSet): Plan | undefined {
   if (alias === undefined) {
     const endpoints = (view.at('ResourceRecords')?.items ?? []).flatMap((value): PlannedEndpoint[] => {
       const text = value.text ?? value.textAt('Value') ?? ''
-      const target = readTarget(type === 'CNAME' && !text.endsWith('.') ? `${text}.` : text)
+      const target = readEndpointTarget(type === 'CNAME' && !text.endsWith('.') ? `${text}.` : text)
       if (target !== undefined && (type === 'CNAME') === (target.as === 'cname')) return [target]
       draft.leaveOut(
         value.position,
-        `${title(set)}: ${text || 'a value'} is not of the type ${type}`,
+        `${recordSetTitle(set)}: ${text || 'a value'} is not of the type ${type}`,
         'correct it in the source',
       )
       return []
@@ -191,33 +200,51 @@ function planOfSet(question: Question, set: RecordSet): Plan | undefined {
     return checked({ draw: 'all', endpoints, panic: 0 })
   }
   const target = readRoute53Name(alias.textAt('DNSName') ?? '')
-  if ('problem' in target) return draft.leaveOut(alias.position, `${title(set)}: the alias has no valid target`)
+  if ('problem' in target)
+    return draft.leaveOut(alias.position, `${recordSetTitle(set)}: the alias has no valid target`)
   if (!zone.owners.has(nameKey(target))) {
-    const outside = outsideAlias({ draft, position, name: title(set) }, target, as)
+    const outside = outsideAlias({ draft, position, name: recordSetTitle(set) }, target, as)
     const isEvaluated = alias.flagAt('EvaluateTargetHealth') === true && view.at('SetIdentifier') !== undefined
     if (isEvaluated && id === undefined) {
       const what = `Route 53 knew the health of ${formatName(target)}, so the import has guessed a check: "/" over HTTPS or HTTP, with a status below 500`
-      draft.change(position, `${title(set)}: ${what}`, 'correct the check if the target serves another port or path')
+      draft.change(
+        position,
+        `${recordSetTitle(set)}: ${what}`,
+        'correct the check if the target serves another port or path',
+      )
       return withChecks(outside, [guessTargetHealth(draft, set)])
     }
     return checked(outside)
   }
   const plan = planOfType(question, target)
   if (plan === undefined) {
-    return draft.leaveOut(position, `${title(set)}: alias of ${formatName(target)}, which has no ${type} records`)
+    return draft.leaveOut(
+      position,
+      `${recordSetTitle(set)}: alias of ${formatName(target)}, which has no ${type} records`,
+    )
   }
-  if (alias.flagAt('EvaluateTargetHealth') === false && endpointsOf(plan).some((one) => one.checks?.length)) {
+  if (
+    alias.flagAt('EvaluateTargetHealth') === false &&
+    plannedEndpoints(plan).some((endpoint) => endpoint.checks?.length)
+  ) {
     const hint = 'remove the checks of the target to answer with it in any case'
-    draft.change(position, `${title(set)}: windrose skips the alias while its target is down; Route 53 did not`, hint)
+    draft.change(
+      position,
+      `${recordSetTitle(set)}: windrose skips the alias while its target is down; Route 53 did not`,
+      hint,
+    )
   }
   return checked(plan)
 }
 
 /** Adds checks to the endpoints of a plan. */
-function withChecks(plan: Plan, rules: readonly YamlValue[]): Plan {
+function withChecks(plan: AnswerPlan, rules: readonly YamlValue[]): AnswerPlan {
   if (rules.length === 0) return plan
   if ('draw' in plan) {
-    return { ...plan, endpoints: plan.endpoints.map((one) => ({ ...one, checks: [...(one.checks ?? []), ...rules] })) }
+    return {
+      ...plan,
+      endpoints: plan.endpoints.map((endpoint) => ({ ...endpoint, checks: [...(endpoint.checks ?? []), ...rules] })),
+    }
   }
   return {
     ...plan,
@@ -236,7 +263,7 @@ function siteOf({ view, owner }: RecordSet): string {
   ]
   const region = named
     .flatMap((text) => [...(text ?? '').matchAll(/[a-z]{2}(-gov)?-[a-z]+-\d/g)])
-    .find(([text]) => REGIONS.has(text))
+    .find(([text]) => AWS_REGIONS.has(text))
   if (region !== undefined) return region[0]
   const failover = view.textAt('Failover')?.toLowerCase()
   const [host = ''] = formatName(owner).split('.')
@@ -247,7 +274,7 @@ function siteOf({ view, owner }: RecordSet): string {
 }
 
 /** Names a record set in findings, such as `www.example.com A, blue`. */
-export function title({ owner, type, view }: RecordSet): string {
+export function recordSetTitle({ owner, type, view }: RecordSet): string {
   const id = view.textAt('SetIdentifier')
   return `${formatName(owner).slice(0, -1)} ${type}${id === undefined ? '' : `, ${id}`}`
 }

@@ -6,7 +6,7 @@ import type { ImportOptions } from '../import-options.ts'
 import { type RecordLine, recordPieces } from '../record-lines.ts'
 import { readSource, type SourceValue } from '../source-value.ts'
 import { ALIAS_TTL } from './aliases.ts'
-import { type HostedZone, planOf, STEERED, title } from './plans.ts'
+import { type HostedZone, planOfRoute53Name, ROUTE53_STEERED_TYPES, recordSetTitle } from './plans.ts'
 import { apexOf, collectSets, fromOctal, type RecordSet, readRoute53Name } from './record-sets.ts'
 
 /** Reads a hosted zone of Amazon Route 53. Names with a routing policy become services; the others go into a master file. */
@@ -40,7 +40,7 @@ export function readRoute53(draft: Draft, input: string, { healthChecks, cidrBlo
   for (const group of owners.values()) {
     const { owner, position, view } = group[0]!
     for (const type of new Set(group.map((set) => set.type))) {
-      if (!STEERED.includes(type))
+      if (!ROUTE53_STEERED_TYPES.includes(type))
         target.lines.push(
           ...recordsOf(
             zone,
@@ -48,14 +48,14 @@ export function readRoute53(draft: Draft, input: string, { healthChecks, cidrBlo
           ),
         )
     }
-    const steered = group.filter(({ type }) => STEERED.includes(type))
+    const steered = group.filter(({ type }) => ROUTE53_STEERED_TYPES.includes(type))
     // An alias has the TTL of its target.
     const ttls = steered.map((set) => ({
       type: set.type,
       ttl: resolveAlias(owners, set)?.view.numberAt('TTL') ?? ALIAS_TTL,
     }))
     if (steered.length > 0)
-      answerWith(target, { owner, plan: planOf(zone, owner), ttls, origin: { ...view.origin, position } })
+      answerWith(target, { owner, plan: planOfRoute53Name(zone, owner), ttls, origin: { ...view.origin, position } })
   }
   draft.zone(formatName(apex), { ...recordPieces(target.lines, apex), steer: target.steer })
   const server = target.lines.find(({ type, rdata }) => type === 'NS' && /\.awsdns-/.test(rdata))
@@ -69,7 +69,7 @@ export function readRoute53(draft: Draft, input: string, { healthChecks, cidrBlo
 function isPartial(draft: Draft, root: SourceValue | undefined, command: string): boolean {
   const page = root?.items.at(-1)
   if (page === undefined) return false
-  const key = page.flagAt('IsTruncated') === true ? 'IsTruncated' : NEXT_PAGE.find((one) => page.textAt(one))
+  const key = page.flagAt('IsTruncated') === true ? 'IsTruncated' : NEXT_PAGE.find((name) => page.textAt(name))
   if (key === undefined) return false
   const hint = `save all pages: "aws route53 ${command}", without --max-items and --no-paginate`
   draft.leaveOut(page.at(key)!.origin.position!, `${key}: this file is only one page of a longer list`, hint)
@@ -111,12 +111,13 @@ function recordsOf({ draft, owners }: HostedZone, [first, ...others]: readonly R
   for (const set of others) {
     draft.leaveOut(
       set.position,
-      `${title(set)}: only A, AAAA and CNAME records are steered`,
+      `${recordSetTitle(set)}: only A, AAAA and CNAME records are steered`,
       'add it to the master file',
     )
   }
   const set = resolveAlias(owners, first)
-  if (set === undefined) draft.leaveOut(first.position, `${title(first)}: the alias leads to nothing in this zone`)
+  if (set === undefined)
+    draft.leaveOut(first.position, `${recordSetTitle(first)}: the alias leads to nothing in this zone`)
   const { type } = first
   return (set?.view.at('ResourceRecords')?.items ?? []).map((value) => {
     const rdata = fromOctal(value.text ?? value.textAt('Value') ?? '')

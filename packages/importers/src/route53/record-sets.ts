@@ -14,7 +14,7 @@ export interface RecordSet {
 }
 
 /** Record sets by the key of their owner. */
-export type Owners = ReadonlyMap<string, readonly RecordSet[]>
+export type SetsByOwner = ReadonlyMap<string, readonly RecordSet[]>
 
 /** `HealthCheckConfig` by health check id. */
 export type HealthChecks = Map<string, SourceValue>
@@ -65,9 +65,9 @@ function findFilledIn(view: SourceValue): SourceValue | undefined {
   if (view.tag?.startsWith('!') || view.entries.some(([key]) => /^(Ref$|Fn::)/.test(key))) return view
   const inner = Array.isArray(view.value)
     ? view.items
-    : view.entries.flatMap(([key, one]) => (NAMES.has(key) ? [] : one))
-  for (const one of inner) {
-    const found = findFilledIn(one)
+    : view.entries.flatMap(([key, child]) => (NAMES.has(key) ? [] : child))
+  for (const child of inner) {
+    const found = findFilledIn(child)
     if (found !== undefined) return found
   }
   return undefined
@@ -98,7 +98,7 @@ export function readRoute53Name(text: string): Name | { readonly problem: string
 }
 
 /** The addresses or the other name that all clients get for a name of the zone over IPv4; none if that depends on routing. */
-export function fixedAnswer(owners: Owners, host: string): readonly string[] {
+export function fixedAnswer(owners: SetsByOwner, host: string): readonly string[] {
   const name = readRoute53Name(host)
   const sets = 'problem' in name ? [] : (owners.get(nameKey(name)) ?? [])
   const [set, ...others] = sets.filter(({ type }) => type === 'A' || type === 'CNAME')

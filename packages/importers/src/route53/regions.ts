@@ -1,5 +1,5 @@
 /** Approximate locations of the AWS regions in degrees north and east, at the city or area that Amazon names. */
-export const REGIONS: ReadonlyMap<string, readonly [number, number]> = new Map([
+export const AWS_REGIONS: ReadonlyMap<string, readonly [number, number]> = new Map([
   ['af-south-1', [-33.9, 18.4]],
   ['ap-east-1', [22.3, 114.2]],
   ['ap-east-2', [25.0, 121.6]],

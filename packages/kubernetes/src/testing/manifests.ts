@@ -1,7 +1,9 @@
 /** Objects as an API server sends them. */
 const metadata = (name, annotations) => ({ namespace: 'shop', name, uid: name, resourceVersion: '1', annotations })
 const balancer = (addresses) => ({
-  loadBalancer: { ingress: addresses.map((one) => (/^[\d.]+$|:/.test(one) ? { ip: one } : { hostname: one })) },
+  loadBalancer: {
+    ingress: addresses.map((address) => (/^[\d.]+$|:/.test(address) ? { ip: address } : { hostname: address })),
+  },
 })
 
 export const service = (name, host, addresses, annotations = {}) => ({
@@ -31,7 +33,7 @@ export const route = (name, hostnames, parentRef, accepted = 'True') => ({
 /** One endpoint for each value of `ready`. */
 export const slice = (name, ...ready) => ({
   metadata: { ...metadata(`${name}-${ready.length}`, {}), labels: { 'kubernetes.io/service-name': name } },
-  endpoints: ready.length === 0 ? null : ready.map((one) => ({ conditions: { ready: one } })),
+  endpoints: ready.length === 0 ? null : ready.map((isReady) => ({ conditions: { ready: isReady } })),
 })
 
 /** A copy with more fields in `metadata`, `spec` or `status`. */

@@ -31,7 +31,7 @@ export function findTextFiles(text: string): readonly string[] {
   editYaml(text, (entries) => {
     for (const { pair } of TEXT_FILE_KEYS.flatMap((pattern) => entries.find(pattern))) {
       const value = entries.resolve(pair.value)
-      for (const one of isSeq(value) ? value.items : [value]) names.push(basename(entries.textOf(one) ?? ''))
+      for (const element of isSeq(value) ? value.items : [value]) names.push(basename(entries.textOf(element) ?? ''))
     }
   })
   return names
@@ -46,7 +46,7 @@ function editYaml(text: string, edit: (entries: YamlEntries) => void): string {
     if (document.errors.length > 0) return text
     const entries = new YamlEntries(text, document)
     edit(entries)
-    return entries.print()
+    return entries.format()
   } catch {
     // The reader of the configuration says what is wrong with it.
     return text

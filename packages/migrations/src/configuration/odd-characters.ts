@@ -13,7 +13,7 @@ export function escapeOddCharacters(text: string): string {
         if (String(node.value).search(ODD) >= 0) node.type = Scalar.QUOTE_DOUBLE
       },
     })
-    const escaped = (one: string): string => `\\u${one.charCodeAt(0).toString(16).padStart(4, '0')}`
+    const escaped = (character: string): string => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`
     return document.toString({ lineWidth: 0 }).replace(ODD, escaped)
   } catch {
     // The reader of the configuration says what is wrong with it.

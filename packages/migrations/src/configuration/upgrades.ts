@@ -30,7 +30,7 @@ function withoutGuesses(files: Files): Files {
   const texts = new Map([...files].flatMap(([path, octets]) => (path.includes('*') ? [] : [[path, guessText(octets)]])))
   let textFiles: readonly string[] | undefined
   const isText = (path: string): boolean => {
-    textFiles ??= [...texts].flatMap(([one, text]) => findTextFiles(text ?? readWindows1252(files.get(one)!)))
+    textFiles ??= [...texts].flatMap(([name, text]) => findTextFiles(text ?? readWindows1252(files.get(name)!)))
     return /\.(ya?ml|json|csv|tsv)$/i.test(path) || textFiles.some((name) => matchGlob(name, basename(path)))
   }
   const upgraded = new Map(files)

@@ -1,7 +1,7 @@
 import { type Document, isAlias, isMap, isNode, isScalar, isSeq, type Node, type Pair, visit, type YAMLMap } from 'yaml'
 
 /** A key with its value, and the mapping that has it. An alias or a merge key may have led there. */
-export interface Entry {
+export interface YamlEntry {
   readonly map: YAMLMap
   readonly pair: Pair
 }
@@ -28,9 +28,9 @@ export class YamlEntries {
   }
 
   /** The entries at a dotted path. `*` stands for any key, `**` for any number of keys and indexes. */
-  find(pattern: string, from: unknown = this.#document.contents): readonly Entry[] {
+  find(pattern: string, from: unknown = this.#document.contents): readonly YamlEntry[] {
     let nodes = new Set([this.resolve(from)])
-    let found: Entry[] = []
+    let found: YamlEntry[] = []
     for (const step of pattern.split('.')) {
       if (step === '**') {
         // A set also visits what is added to it meanwhile, and each node only once.
@@ -54,7 +54,7 @@ export class YamlEntries {
   }
 
   /** The text with all edits. The rest of it stays as it is, so that its owner can review the change. */
-  print(): string {
+  format(): string {
     let text = ''
     let end = 0
     for (const edit of this.#edits.toSorted((a, b) => a.start - b.start)) {
@@ -67,19 +67,19 @@ export class YamlEntries {
   }
 
   /** Leaves a mapping that has both keys as it is. */
-  rename({ map, pair }: Entry, key: string): void {
+  rename({ map, pair }: YamlEntry, key: string): void {
     if (!map.has(key)) this.#put(pair.key, this.#sourceOf(pair.key).replace(/\w+/, key))
   }
 
   /** `source` is the new value in YAML. */
-  replace({ pair }: Entry, source: string): void {
+  replace({ pair }: YamlEntry, source: string): void {
     this.#release(pair.value)
     this.#put(pair.value, source)
   }
 
-  remove({ map, pair }: Entry): void {
+  remove({ map, pair }: YamlEntry): void {
     this.#release(pair.value)
-    map.items = map.items.filter((one) => one !== pair)
+    map.items = map.items.filter((other) => other !== pair)
     const start = rangeOf(pair.key)[0]
     const end = this.#endOf(pair.value ?? pair.key)
     const rest = (pattern: RegExp): number => end + (pattern.exec(this.#text.slice(end))?.[0].length ?? 0)
@@ -91,7 +91,7 @@ export class YamlEntries {
   /** The aliases of a node that goes get copies of it. */
   #release(node: unknown): void {
     const anchored = new Set<unknown>()
-    if (isNode(node)) visit(node, { Node: (_, one) => void (!isAlias(one) && one.anchor && anchored.add(one)) })
+    if (isNode(node)) visit(node, { Node: (_, inner) => void (!isAlias(inner) && inner.anchor && anchored.add(inner)) })
     if (anchored.size === 0) return
     for (const [alias, target] of this.#targets) {
       if (anchored.has(target)) this.#put(alias, isScalar(target) ? this.#sourceOf(target) : JSON.stringify(target))
@@ -117,16 +117,16 @@ export class YamlEntries {
     return isSeq(node) ? node.items : []
   }
 
-  #entriesOf(nodes: ReadonlySet<unknown>): Entry[] {
+  #entriesOf(nodes: ReadonlySet<unknown>): YamlEntry[] {
     const maps = new Set(nodes.values().filter(isMap))
-    const entries: Entry[] = []
+    const entries: YamlEntry[] = []
     for (const map of maps) {
       for (const pair of map.items) {
         const value = this.resolve(pair.value)
         if (this.textOf(pair.key) !== '<<') entries.push({ map, pair })
         else
-          for (const one of isSeq(value) ? value.items : [value])
-            if (isMap(this.resolve(one))) maps.add(this.resolve(one) as YAMLMap)
+          for (const element of isSeq(value) ? value.items : [value])
+            if (isMap(this.resolve(element))) maps.add(this.resolve(element) as YAMLMap)
       }
     }
     return entries

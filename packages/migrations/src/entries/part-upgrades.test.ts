@@ -83,7 +83,7 @@ describe('the list of a source', () => {
 })
 
 test.each(
-  [null, 7, 'text', [null, [], [1, 2, {}], { author: '', endpoints: [null], source: 'update:' }]].map((one) => [one]),
+  [null, 7, 'text', [null, [], [1, 2, {}], { author: '', endpoints: [null], source: 'update:' }]].map((body) => [body]),
 )('no upgrade throws for %j, as a body or inside one', (bad) => {
   for (const part of Object.keys(PART_UPGRADES))
     for (const body of [bad, { targets: bad, made: bad }, { targets: [], checks: bad }])

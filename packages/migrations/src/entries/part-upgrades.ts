@@ -28,5 +28,7 @@ function levels(map: string, upgrades: readonly Upgrade[]): Record<string, reado
 function upgradeReadings(body: unknown): unknown {
   if (!isFields(body)) return body
   const wholeOf = (reading: Fields): unknown => reading['whole'] ?? reading
-  return Object.fromEntries(Object.entries(body).map(([key, one]) => [key, isFields(one) ? wholeOf(one) : one]))
+  return Object.fromEntries(
+    Object.entries(body).map(([key, reading]) => [key, isFields(reading) ? wholeOf(reading) : reading]),
+  )
 }

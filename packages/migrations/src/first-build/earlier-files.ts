@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { TargetState } from '@windrose/health'
 import type { Disk } from '@windrose/system'
 import { type Fields, isFields } from '../fields.ts'
-import { readJson, type StoredOverrides, sortOut } from './stored-overrides.ts'
+import { readJson, readStoredOverrides, type StoredOverrides } from './stored-overrides.ts'
 
 /** The overrides that release 8ff3baa kept in a state directory. */
 export interface EarlierFile extends StoredOverrides {
@@ -18,12 +18,12 @@ export interface EarlierFile extends StoredOverrides {
  */
 export function readEarlierOverrides(disk: Disk, stateDir: string, hasStores: boolean): EarlierFile | undefined {
   const names = hasStores ? [HEALTH_FILE, OVERRIDES_FILE] : [OVERRIDES_FILE, HEALTH_FILE]
-  const name = names.find((one) => exists(disk, join(stateDir, one)))
+  const name = names.find((candidate) => exists(disk, join(stateDir, candidate)))
   if (name === undefined) return undefined
   const file = join(stateDir, name)
   const read = readContent(disk, stateDir, name)
   if ('problem' in read) return { file, id: name, overrides: [], problems: [read.problem] }
-  return { file, id: `${name} ${read.digest}`, ...sortOut(read.content['overrides']) }
+  return { file, id: `${name} ${read.digest}`, ...readStoredOverrides(read.content['overrides']) }
 }
 
 /** The verdicts in health.json by the id of the target; none if the file is missing or damaged. */

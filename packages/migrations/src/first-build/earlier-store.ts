@@ -1,7 +1,7 @@
 import type { Override } from '@windrose/overrides'
-import type { Clearing, Visit } from '@windrose/store'
+import type { Clearing, RedisVisit } from '@windrose/store'
 import { earlierKeyBases } from './namespace.ts'
-import { isStoredOverride, readJson, type StoredOverrides, sortOut, withOwnId } from './stored-overrides.ts'
+import { isStoredOverride, readJson, readStoredOverrides, type StoredOverrides, withOwnId } from './stored-overrides.ts'
 
 /** An override that was made or removed. */
 export interface AuditEntry {
@@ -26,7 +26,7 @@ export interface EarlierStore extends StoredOverrides {
 }
 
 /** Reads the keys `{PREFIX:NAMESPACE}:*`. Rejects if Redis is lost, or refuses to show keys that it has. */
-export async function readEarlierStore(visit: Visit, namespace: string): Promise<EarlierStore> {
+export async function readEarlierStore(visit: RedisVisit, namespace: string): Promise<EarlierStore> {
   for (const base of earlierKeyBases(namespace)) {
     const found = await readBase(visit, base).catch(async (error: Error) => {
       // Today's ACL rules forbid the old keys, also where they never existed.
@@ -43,12 +43,12 @@ export function earlierAcl(namespace: string): string {
   return `${keys.join(' ')} +hgetall +xrevrange +smembers +sadd`
 }
 
-async function readBase({ call }: Visit, base: string): Promise<EarlierStore | undefined> {
+async function readBase({ call }: RedisVisit, base: string): Promise<EarlierStore | undefined> {
   const hash = (await call('hgetall', `${base}:overrides`)) as string[]
   const stream = (await call('xrevrange', `${base}:audit`, '+', '-', 'COUNT', AUDIT_ENTRIES)) as StreamEntry[]
   if (hash.length + stream.length === 0) return undefined
   const taken = new Set((await call('smembers', `${base}:migrated`)) as string[])
-  const stored = sortOut(pairsOf(hash).values().map(readJson).toArray())
+  const stored = readStoredOverrides(pairsOf(hash).values().map(readJson).toArray())
   const standing = new Set(stored.overrides.map(({ id }) => id))
   const overrides = stored.overrides.filter(({ id }) => !taken.has(id))
   return {
@@ -94,7 +94,7 @@ function pairsOf(list: readonly string[]): ReadonlyMap<string, string> {
 }
 
 /** SCAN also lists keys that the user may not read. */
-async function isListed({ findKeys }: Visit, base: string): Promise<boolean> {
+async function isListed({ findKeys }: RedisVisit, base: string): Promise<boolean> {
   const keys = await findKeys(`${base}:*`)
   return keys.includes(`${base}:overrides`) || keys.includes(`${base}:audit`)
 }

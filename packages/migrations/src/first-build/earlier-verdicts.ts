@@ -1,4 +1,4 @@
-import { type CheckRule, evaluateRule, NO_MEMORY, saveMemory, TargetState } from '@windrose/health'
+import { type CheckRule, evaluateRule, NO_MEMORY, saveEndpointMemory, TargetState } from '@windrose/health'
 import type { Disk } from '@windrose/system'
 import { PROCESS_START } from '@windrose/system'
 import { readEarlierVerdicts } from './earlier-files.ts'
@@ -8,7 +8,7 @@ interface Endpoint {
   readonly rule: CheckRule
 }
 
-type Memories = Record<string, ReturnType<typeof saveMemory>>
+type Memories = Record<string, ReturnType<typeof saveEndpointMemory>>
 
 /** The verdicts that release 8ff3baa saved, as the state file has them today. They are for the first start without that file. */
 export function readFirstVerdicts(
@@ -20,7 +20,7 @@ export function readFirstVerdicts(
   if (words.size === 0) return undefined
   const memories = endpoints.map(({ id, rule }) => {
     const verdict = evaluateRule(rule, ({ target }) => words.get(target) ?? TargetState.none)
-    return [id, saveMemory({ ...NO_MEMORY, verdict }, PROCESS_START)] as const
+    return [id, saveEndpointMemory({ ...NO_MEMORY, verdict }, PROCESS_START)] as const
   })
   return { verdicts: { '': Object.fromEntries(memories) } }
 }

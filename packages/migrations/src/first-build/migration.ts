@@ -1,5 +1,12 @@
 import type { Override } from '@windrose/overrides'
-import { type Clearing, type GrowingSet, isCleared, isExpired, type Visit, type Visitor } from '@windrose/store'
+import {
+  type Clearing,
+  isCleared,
+  isExpired,
+  type RedisVisit,
+  type RedisVisitor,
+  type TwoPhaseSet,
+} from '@windrose/store'
 import type { Clock, Disk, Log, StateFile } from '@windrose/system'
 import { formatOverrideTarget } from '@windrose/text'
 import { readEarlierOverrides } from './earlier-files.ts'
@@ -17,9 +24,9 @@ export interface MigratingServer {
   /** Whether `health.keys` is set. */
   readonly isSigned: boolean
   /** `visit` returns a function that ends the visit. */
-  readonly stores: readonly { readonly label: string; readonly visit: (visitor: Visitor) => () => void }[]
+  readonly stores: readonly { readonly label: string; readonly visit: (visitor: RedisVisitor) => () => void }[]
   readonly onStop: (close: () => unknown) => void
-  readonly overrides: () => GrowingSet<Override>
+  readonly overrides: () => TwoPhaseSet<Override>
   /** Both check each entry, put it in force at once, and save the state. */
   readonly changeOverrides: (change: object) => Promise<void>
   readonly changeRevocations: (change: object) => Promise<void>
@@ -85,7 +92,7 @@ export class Migration {
     if (this.#done.has(id)) return
     let isReported = false
     await new Promise<void>((resolve) => {
-      const job = (visit: Visit): Promise<void> => this.#takeStore(visit, label, id).then(resolve)
+      const job = (visit: RedisVisit): Promise<void> => this.#takeStore(visit, label, id).then(resolve)
       // A store that is unreachable is a problem in `status` already, and is read when it is back.
       const onFailure = (reason: string, isRefused: boolean): void => {
         const advice = reason.startsWith('NOPERM') ? `add ${earlierAcl(namespace)} to the ACL` : 'trying again'
@@ -98,15 +105,15 @@ export class Migration {
     })
   }
 
-  async #takeStore(visit: Visit, label: string, id: string): Promise<void> {
+  async #takeStore(visit: RedisVisit, label: string, id: string): Promise<void> {
     const { overrides, standing, problems, audit, markTaken } = await readEarlierStore(visit, this.#server.namespace)
     // The store may have refused an earlier attempt.
     this.#setFailures(this.#failures.filter(({ source }) => source !== label))
     for (const problem of problems) this.#fail(label, problem, 'recreate them, and delete them there')
     if (this.#server.isSigned) {
       // The old keys are not signed, and with `health.keys` a writer of a store must not be able to change anything.
-      for (const one of this.#unknown(overrides).slice(0, REPORTED_MAX))
-        this.#fail(label, `${describe(one)} is not signed`, 'recreate it if it is legitimate')
+      for (const override of this.#unknown(overrides).slice(0, REPORTED_MAX))
+        this.#fail(label, `${describe(override)} is not signed`, 'recreate it if it is legitimate')
     } else {
       this.#server.addToHistory(audit)
       // The copy in the state directory is older if overrides were removed or replaced while this server was stopped.
@@ -129,13 +136,14 @@ export class Migration {
   async #take(source: string, overrides: readonly Override[], cleared: readonly Clearing[]): Promise<boolean> {
     const { changeOverrides, save, isSaved, log } = this.#server
     const made = this.#unknown(overrides)
-    for (const one of made) {
-      const { id: override, action, author, reason } = one
-      const fields = { override, target: formatOverrideTarget(one.target), action, author, reason, source }
-      log.warn({ event: 'override_migrated', ...fields }, `migrated from ${source}: ${describe(one)}`)
+    for (const taken of made) {
+      const { id: override, action, author, reason } = taken
+      const fields = { override, target: formatOverrideTarget(taken.target), action, author, reason, source }
+      log.warn({ event: 'override_migrated', ...fields }, `migrated from ${source}: ${describe(taken)}`)
     }
     await changeOverrides({ made, cleared })
-    for (const one of this.#unknown(made)) this.#fail(source, `${describe(one)} is no longer valid`, 'recreate it')
+    for (const override of this.#unknown(made))
+      this.#fail(source, `${describe(override)} is no longer valid`, 'recreate it')
     // Overrides that were known already may have come from another server a moment ago.
     if (overrides.length > made.length) await save()
     return isSaved()
@@ -144,7 +152,8 @@ export class Migration {
   #unknown(overrides: readonly Override[]): readonly Override[] {
     const set = this.#server.overrides()
     return overrides.filter(
-      (one) => !set.made.has(one.id) && !isCleared(set, one.id) && !isExpired(one, this.#server.clock.wallMs()),
+      (override) =>
+        !set.made.has(override.id) && !isCleared(set, override.id) && !isExpired(override, this.#server.clock.wallMs()),
     )
   }
 

@@ -8,7 +8,7 @@ export interface StoredOverrides {
 }
 
 /** Reads stored overrides, and keeps every valid one: a damaged entry must not lose the others. */
-export function sortOut(values: unknown): StoredOverrides {
+export function readStoredOverrides(values: unknown): StoredOverrides {
   if (!Array.isArray(values)) return { overrides: [], problems: ['expected a list of overrides'] }
   const overrides = values.filter(isStoredOverride)
   const damaged = values.length - overrides.length

@@ -28,15 +28,15 @@ export type FolderUpgrade = (folder: FolderFiles) => FolderChanges
 export class FolderProblem extends Error {}
 
 /** The text of a file in the folder; undefined if it is missing. */
-export function textIn(folder: FolderFiles, path: string): string | undefined {
+export function readFolderText(folder: FolderFiles, path: string): string | undefined {
   const octets = folder.read(path)
   return octets && decodeText(octets)
 }
 
 /** The keys of a file in YAML or JSON; none if it is missing. */
-export function fieldsIn<Fields extends object>(folder: FolderFiles, path: string): Partial<Fields> {
+export function readFolderFields<Fields extends object>(folder: FolderFiles, path: string): Partial<Fields> {
   try {
-    const value: unknown = parse(textIn(folder, path) ?? '', { merge: true, logLevel: 'error' }) ?? {}
+    const value: unknown = parse(readFolderText(folder, path) ?? '', { merge: true, logLevel: 'error' }) ?? {}
     if (typeof value !== 'object' || Array.isArray(value)) throw new Error('expected keys and values')
     return value as Partial<Fields>
   } catch (error) {

@@ -5,7 +5,7 @@ import { digestOfText } from './folder-upgrade.ts'
 
 /** Whether a digest is that of the example windrose.yaml of a Debian package. An upgrade leaves that file in its place. */
 export function isFormerExample(digest: string | undefined): boolean {
-  return EXAMPLES.some((one) => one === digest)
+  return EXAMPLES.some((example) => example === digest)
 }
 
 const EXAMPLES = [

@@ -1,7 +1,13 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, realpathSync, rmSync, statSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
-import { reasonOf, replaceFileSync } from '@windrose/system'
-import { type FolderChanges, type FolderFiles, FolderProblem, type FolderUpgrade, textIn } from './folder-upgrade.ts'
+import { describeFileError, replaceFileSync } from '@windrose/system'
+import {
+  type FolderChanges,
+  type FolderFiles,
+  FolderProblem,
+  type FolderUpgrade,
+  readFolderText,
+} from './folder-upgrade.ts'
 import { toFormat2 } from './to-format-2.ts'
 
 /** The first one takes format 1 to format 2. A folder without the file of its format has format 1. */
@@ -52,7 +58,7 @@ export function migrateFolder(
     if (error instanceof FolderProblem) return { problem: error.message }
     const { code, path } = error as NodeJS.ErrnoException
     if (code === undefined) throw error
-    const reason = [path ?? [], reasonOf(error)].flat().join(': ')
+    const reason = [path ?? [], describeFileError(error)].flat().join(': ')
     return {
       problem: `cannot upgrade the folder ${dir} (${reason}). Nothing is lost: correct that, and run this again`,
     }
@@ -62,7 +68,7 @@ export function migrateFolder(
 /** Undefined if it is not the folder of a fleet. */
 function formatOf(folder: FolderFiles): number | undefined {
   const file = join(folder.dir, FOLDER_FORMAT.path)
-  const text = textIn(folder, FOLDER_FORMAT.path)?.trim()
+  const text = readFolderText(folder, FOLDER_FORMAT.path)?.trim()
   if (text === undefined) {
     const marks = ['operator/clusters.yaml', ...folder.list('').map((name) => `${name}/windrose/windrose.yaml`)]
     return existsSync(join(folder.dir, 'operator')) && marks.some((path) => folder.read(path)) ? 1 : undefined
@@ -117,7 +123,7 @@ function put(path: string, content: string | Uint8Array, write: typeof replaceFi
   mkdirSync(dirname(path), { recursive: true })
   const file = existsSync(path) ? realpathSync(path) : path
   // `fleet sync` would install the draft that a killed run has left.
-  for (const name of readdirSync(dirname(file)).filter((one) => /\.new-\d+-\d+$/.test(one)))
+  for (const name of readdirSync(dirname(file)).filter((entry) => /\.new-\d+-\d+$/.test(entry)))
     if (name.startsWith(`${basename(file)}.new-`)) rmSync(join(dirname(file), name))
   write(file, content, statSync(file, { throwIfNoEntry: false }) ?? { mode: newMode })
 }

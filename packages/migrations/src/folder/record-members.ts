@@ -2,7 +2,13 @@ import { X509Certificate } from 'node:crypto'
 import { formatAddress, readAddress } from '@windrose/ip'
 import { readFleetKeys, writerKey } from '@windrose/system'
 import { Document, visit } from 'yaml'
-import { type FolderChanges, type FolderFiles, FolderProblem, fieldsIn, textIn } from './folder-upgrade.ts'
+import {
+  type FolderChanges,
+  type FolderFiles,
+  FolderProblem,
+  readFolderFields,
+  readFolderText,
+} from './folder-upgrade.ts'
 
 const MEMBERS = 'operator/members.yaml'
 const KEYS = 'windrose/fleet.yaml'
@@ -26,13 +32,13 @@ interface Server {
  * of a machine that it removed.
  */
 export function recordMembers(folder: FolderFiles): FolderChanges {
-  const record = fieldsIn<Members>(folder, MEMBERS)
+  const record = readFolderFields<Members>(folder, MEMBERS)
   const servers = { ...record.servers }
   const agents = [record.agents ?? []].flat().map(String)
   const names = folder.list('').filter((name) => folder.read(`${name}/${KEYS}`) !== undefined)
   const assumptions: string[] = []
   const others = names.filter((name) => /^[a-z][a-z\d-]*$/.test(name) && !Object.hasOwn(servers, name))
-  for (const name of others.filter((one) => !one.startsWith(AGENT))) {
+  for (const name of others.filter((other) => !other.startsWith(AGENT))) {
     const server = readServer(folder, name, name)
     servers[name] = server
     const addresses = server.addresses.map(hostOf).join(' and ')
@@ -70,7 +76,7 @@ function formatMembers(members: Members): string {
 /** A copy of a folder must not become a member. */
 function refuseCopy(folder: FolderFiles, vantage: string): void {
   const path = `${AGENT}${vantage}/${KEYS}`
-  const keys = readFleetKeys(textIn(folder, path)!)
+  const keys = readFleetKeys(readFolderText(folder, path)!)
   if ('problem' in keys || keys.has(writerKey({ kind: 'agent', vantage, name: 'agent' }))) return
   throw new FolderProblem(
     `${folder.dir}/${path} has no key for an agent at ${vantage}: correct it, or move ${AGENT}${vantage}/ away`,
@@ -80,15 +86,18 @@ function refuseCopy(folder: FolderFiles, vantage: string): void {
 /** Reads the server `name` from its own files, which are in the folder `entry`. */
 function readServer(folder: FolderFiles, entry: string, name: string): Server {
   const path = `${entry}/windrose/windrose.yaml`
-  const { health, listen } = fieldsIn<{ health: { name?: unknown; vantage?: unknown }; listen: unknown }>(folder, path)
+  const { health, listen } = readFolderFields<{ health: { name?: unknown; vantage?: unknown }; listen: unknown }>(
+    folder,
+    path,
+  )
   const listening = [listen ?? []].flat().flatMap((text) => (hostOf(String(text)) === undefined ? [] : String(text)))
   const portOf = (address: string): string | undefined =>
-    listening.find((one) => hostOf(one) === address)?.replace(/.*:/, '')
-  const certified = certifiedIn(folder, entry, name, 'IP Address:').map((one) => formatAddress(readAddress(one)!))
+    listening.find((socket) => hostOf(socket) === address)?.replace(/.*:/, '')
+  const certified = certifiedIn(folder, entry, name, 'IP Address:').map((text) => formatAddress(readAddress(text)!))
   // Behind NAT, only the certificate has the addresses that others use. There, a private one follows its public one.
-  const found = [...Map.groupBy(certified, (one) => one.includes(':')).values()].flatMap((group) => {
+  const found = [...Map.groupBy(certified, (text) => text.includes(':')).values()].flatMap((group) => {
     const isBehindNat = group.length === 2 && portOf(group[0]!) === undefined && portOf(group[1]!) !== undefined
-    return isBehindNat ? { outer: group[0]!, inner: group[1]! } : group.map((one) => ({ outer: one, inner: one }))
+    return isBehindNat ? { outer: group[0]!, inner: group[1]! } : group.map((text) => ({ outer: text, inner: text }))
   })
   if (health?.name !== name || health.vantage === undefined || found.length + listening.length === 0)
     throw new FolderProblem(
@@ -132,8 +141,8 @@ function certifiedIn(folder: FolderFiles, entry: string, name: string, kind: str
     .find((file) => folder.read(file) !== undefined)
   if (path === undefined) return []
   try {
-    const names = new X509Certificate(textIn(folder, path)!).subjectAltName?.split(', ') ?? []
-    return names.flatMap((one) => (one.startsWith(kind) ? one.slice(kind.length) : []))
+    const names = new X509Certificate(readFolderText(folder, path)!).subjectAltName?.split(', ') ?? []
+    return names.flatMap((text) => (text.startsWith(kind) ? text.slice(kind.length) : []))
   } catch {
     throw new FolderProblem(`${folder.dir}/${path} is not a certificate in PEM: replace it; nothing has changed`)
   }

@@ -2,7 +2,13 @@ import { isUtf8 } from 'node:buffer'
 import { posix } from 'node:path'
 import { decodeText, isUtf16 } from '@windrose/system'
 import { upgradeConfigurationText } from '../configuration/earlier-keys.ts'
-import { digestOfText, type FolderChanges, type FolderFiles, fieldsIn, textIn } from './folder-upgrade.ts'
+import {
+  digestOfText,
+  type FolderChanges,
+  type FolderFiles,
+  readFolderFields,
+  readFolderText,
+} from './folder-upgrade.ts'
 import { recordMembers } from './record-members.ts'
 
 type Files = Map<string, string | Uint8Array>
@@ -27,7 +33,7 @@ export function toFormat2(folder: FolderFiles): FolderChanges {
   const servers = folder.list('').flatMap((name): Server[] => {
     const path = `${name}/windrose/windrose.yaml`
     if (!/^[a-z][a-z\d-]*$/.test(name) || folder.read(path) === undefined) return []
-    return [{ name, settings: fieldsIn(folder, path), progress: fieldsIn(folder, `${name}/sync.json`) }]
+    return [{ name, settings: readFolderFields(folder, path), progress: readFolderFields(folder, `${name}/sync.json`) }]
   })
   shareTokens(folder, servers, files)
   // This compares the copies with gslb/, so it is written before gslb/ changes.
@@ -55,7 +61,9 @@ function shareTokens(folder: FolderFiles, servers: readonly Server[], files: Fil
   const top = servers.some(({ name }) => name === 'shared') ? 'operator/shared' : 'shared'
   const texts = servers.flatMap(({ name, settings }) => {
     const file = posix.resolve('/etc/windrose', String(settings.control?.tokens ?? ''))
-    return file.startsWith('/etc/windrose/') ? [textIn(folder, posix.join(name, posix.relative('/etc', file)))] : []
+    return file.startsWith('/etc/windrose/')
+      ? [readFolderText(folder, posix.join(name, posix.relative('/etc', file)))]
+      : []
   })
   const [first] = texts
   if (folder.read(`${top}/tokens.yaml`) !== undefined || first === undefined || new Set(texts).size > 1) return
@@ -72,7 +80,7 @@ function adoptCopy(folder: FolderFiles, { name, settings, progress }: Server, fi
   const source = 'gslb/gslb.yaml'
   const copy = `${name}/windrose/gslb.yaml`
   const { derived = {} } = progress
-  const bodyOf = (path: string): string | undefined => textIn(folder, path)?.replace(/^(#.*\n)+/, '')
+  const bodyOf = (path: string): string | undefined => readFolderText(folder, path)?.replace(/^(#.*\n)+/, '')
   const octets = folder.read(copy)
   const takesRevisions = settings.revisions === 'on' || settings.revisions === true
   if (octets === undefined || !takesRevisions || source in derived || bodyOf(copy) !== bodyOf(source)) return derived

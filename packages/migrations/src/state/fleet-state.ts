@@ -67,7 +67,7 @@ function fieldsIn(value: unknown): Fields {
 }
 
 function entriesIn(value: unknown): (readonly [string, Fields])[] {
-  return Object.entries(fieldsIn(value)).map(([key, one]) => [key, fieldsIn(one)])
+  return Object.entries(fieldsIn(value)).map(([key, fields]) => [key, fieldsIn(fields)])
 }
 
 const FLAPS_FOR = 4

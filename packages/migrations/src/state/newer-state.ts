@@ -22,7 +22,7 @@ export async function findNewerState(disk: Disk, stateDir: string): Promise<Newe
   for (const name of names) {
     const known = stateFormatOf(firstNameOf(name))
     if (formatInName(name) > known) {
-      const hasOwn = names.some((one) => firstNameOf(one) === firstNameOf(name) && formatInName(one) <= known)
+      const hasOwn = names.some((other) => firstNameOf(other) === firstNameOf(name) && formatInName(other) <= known)
       if (!hasOwn) return refuse(name, formatInName(name), known)
       passedOver.push(name)
       continue

@@ -5,14 +5,14 @@ import { rankOverrides } from '@windrose/overrides'
 import { findMovedNames } from '@windrose/snapshot'
 import { addMs, BEAT_MS, type Source, Value } from '@windrose/system'
 import { matchGlob } from '@windrose/text'
-import { type Alarm, describeGroups, listNotes, listProblems } from './describe-alarms.ts'
+import { type Alarm, describeGroups, listAlarmProblems, listFailingAddressNotes } from './describe-alarms.ts'
 import { FailingClients } from './failing-clients.ts'
-import { Readings } from './readings.ts'
+import { AnswerReadings } from './readings.ts'
 import { describeShares } from './share/describe-shares.ts'
 import type { CountAnswers } from './share/service-meter.ts'
 import type { ShareStep } from './share/share-step.ts'
 import { mayFire } from './share/share-timer.ts'
-import type { Shares } from './share/shares.ts'
+import type { FailedShares } from './share/shares.ts'
 import { startShares } from './share/start-shares.ts'
 
 /**
@@ -28,7 +28,7 @@ export function startAlarm(
 ): { readonly alarms: Source<readonly Alarm[]>; readonly shares: Source<ShareStep> } {
   const { host, fleet, lifecycle, log } = server
   const file = server.stateFile('alarm.json')
-  const readings = new Readings(fleet, host.clock, isOnTrial)
+  const readings = new AnswerReadings(fleet, host.clock, isOnTrial)
   const clients = new FailingClients(file.load(log))
   const shares = startShares(server, { readings: readings.all, clients, isOnTrial, countAnswers })
   const alarms = new Value<readonly Alarm[]>([])
@@ -45,7 +45,7 @@ export function startAlarm(
     const measuring = shares.beat(elapsedMs, changed, fleet.outages.all)
     alarms.set(listAlarms(server, readings, clients, shares))
     for (const kind of ['answers_failing', 'requests_failing'] as const)
-      fleet.problems.set(kind, listProblems(alarms.current.filter((one) => one.kind === kind)))
+      fleet.problems.set(kind, listAlarmProblems(alarms.current.filter((alarm) => alarm.kind === kind)))
     await measuring
   })
 
@@ -59,7 +59,7 @@ export function startAlarm(
   followNames(server, clients)
   server.notes.add('failing_addresses', () => {
     void readings.refresh()
-    return listNotes(readings)
+    return listFailingAddressNotes(readings)
   })
   server.notes.add('unreached_addresses', () => findUnreachedAddresses(fleet).notes)
   server.metrics.add(ALARM_METRICS, readings)
@@ -68,7 +68,12 @@ export function startAlarm(
 
 const SAVE_MS = 5000
 
-function listAlarms({ fleet }: Server, readings: Readings, clients: FailingClients, shares: Shares): readonly Alarm[] {
+function listAlarms(
+  { fleet }: Server,
+  readings: AnswerReadings,
+  clients: FailingClients,
+  shares: FailedShares,
+): readonly Alarm[] {
   const lasting = clients.all.filter(({ timer }) => timer.isFiring || timer.state !== 'passing')
   const high = [...shares.meters].filter(([, meter]) => meter.clients.some(({ timer }) => mayFire(timer)))
   if (lasting.length + high.length === 0) return []
@@ -86,7 +91,7 @@ function listAlarms({ fleet }: Server, readings: Readings, clients: FailingClien
 }
 
 /** The services with an expected outage (EA8), and those that are forced down but have no endpoint to show it (EA7). */
-function listExcused({ overrides, outages }: Server['fleet'], readings: Readings): ReadonlySet<string> {
+function listExcused({ overrides, outages }: Server['fleet'], readings: AnswerReadings): ReadonlySet<string> {
   const forced = overrides.inForce.flatMap(({ action, target }) =>
     action === 'down' && target.kind === 'service' ? target.service : [],
   )
@@ -113,7 +118,7 @@ function followNames({ served }: Server, clients: FailingClients): void {
   })
 }
 
-const ALARM_METRICS: readonly Metric<Readings>[] = [
+const ALARM_METRICS: readonly Metric<AnswerReadings>[] = [
   {
     name: 'windrose_service_failing_answers_ratio',
     type: 'gauge',

@@ -1,21 +1,21 @@
 import type { EndpointIndex } from '@windrose/fleet'
-import { classesOf, FAMILIES } from '@windrose/guarantees'
+import { clientClassesOf, FAMILIES } from '@windrose/guarantees'
 import { type ClientClass, type Decision, decide, type Endpoint, type Family, type Service } from '@windrose/steering'
-import { LastResult } from '@windrose/system'
+import { Memo } from '@windrose/system'
 
 /** A decision, with the number of client classes that get it. */
-export interface Counted {
+export interface CountedDecision {
   readonly decision: Decision
   readonly count: number
 }
 
 /** The rows of the endpoints that any client of a service gets now. */
 export function listAnswered(service: Service, index: EndpointIndex): ReadonlySet<number> {
-  const views = [...byView(classesOf(service, index.maps)).values()]
+  const views = [...byView(clientClassesOf(service, index.maps)).values()]
   const answers = FAMILIES.flatMap((family) =>
     views.flatMap((clients) => listDecisions(service, family, clients, index)),
   ).flatMap(({ decision }) => [...sharesOfAnswers(decision).keys()])
-  return new Set(answers.flatMap((endpoints) => endpoints.map((one) => one.index)))
+  return new Set(answers.flatMap((endpoints) => endpoints.map((endpoint) => endpoint.index)))
 }
 
 /**
@@ -28,7 +28,7 @@ export function listDecisions(
   clients: readonly ClientClass[],
   index: EndpointIndex,
   nearest = 1,
-): readonly Counted[] {
+): readonly CountedDecision[] {
   return byNearest(clients, nearest).flatMap((alike) => decideAlike(service, family, alike, index, nearest))
 }
 
@@ -39,11 +39,11 @@ export function decideAlike(
   alike: readonly ClientClass[],
   index: EndpointIndex,
   nearest: number,
-): readonly Counted[] {
+): readonly CountedDecision[] {
   const { table, configuration } = index
   const decision = decide(service, family, alike[0]!, table.health, table.shares)
   const sites = alike[0]!.sites.slice(0, nearest)
-  const isNear = (one: Endpoint): boolean => sites.includes(configuration.endpoints[one.index]!.site)
+  const isNear = (endpoint: Endpoint): boolean => sites.includes(configuration.endpoints[endpoint.index]!.site)
   const isSameForAll =
     alike.length === 1 ||
     sites.length < nearest ||
@@ -68,9 +68,9 @@ export function byView(clients: readonly ClientClass[]): ReadonlyMap<number, rea
 
 /** Groups the classes of clients that have the same rule, areas and nearest sites. */
 export function byNearest(clients: readonly ClientClass[], nearest: number): readonly (readonly ClientClass[])[] {
-  const keyOf = ({ rule, areas, sites }: ClientClass): string => `${rule >= 0} ${areas} ${sites.slice(0, nearest)}`
-  return NEAREST.of(clients, [nearest], () => [...Map.groupBy(clients, keyOf).values()])
+  const nearestKey = ({ rule, areas, sites }: ClientClass): string => `${rule >= 0} ${areas} ${sites.slice(0, nearest)}`
+  return NEAREST.of(clients, [nearest], () => [...Map.groupBy(clients, nearestKey).values()])
 }
 
-const VIEWS = new LastResult<ReadonlyMap<number, readonly ClientClass[]>>()
-const NEAREST = new LastResult<readonly (readonly ClientClass[])[]>()
+const VIEWS = new Memo<ReadonlyMap<number, readonly ClientClass[]>>()
+const NEAREST = new Memo<readonly (readonly ClientClass[])[]>()

@@ -3,9 +3,9 @@ import { UNCONFIRMED } from '@windrose/messages'
 import type { rankOverrides } from '@windrose/overrides'
 import { maxOf } from '@windrose/system'
 import { formatFirst } from '@windrose/text'
-import { clientsOf, type FailingGroup } from './failing-clients.ts'
+import { clientsKey, type FailingGroup } from './failing-clients.ts'
 import type { ClientGroup, GroupReading, ServiceReading } from './read-answers.ts'
-import type { Readings } from './readings.ts'
+import type { AnswerReadings } from './readings.ts'
 
 /** Clients whose answers (A5) or requests (A9) fail now, or for whom the alarm has not ended yet. */
 export interface Alarm extends Pick<GroupReading, 'family' | 'area'> {
@@ -27,11 +27,11 @@ export interface Alarm extends Pick<GroupReading, 'family' | 'area'> {
 export function describeGroups(
   groups: readonly FailingGroup[],
   reading: ServiceReading,
-  overrideOf: OverrideOf,
+  overrideOf: OverrideLookup,
 ): readonly Alarm[] {
   const failing = formatFailing(reading, overrideOf)
-  const hurt = new Set(groups.map(({ group }) => clientsOf(group)))
-  const served = reading.groups.filter((one) => !hurt.has(clientsOf(one)))
+  const hurt = new Set(groups.map(({ group }) => clientsKey(group)))
+  const served = reading.groups.filter((candidate) => !hurt.has(clientsKey(candidate)))
   return groups.map(({ service, group, timer, wasServed }): Alarm => {
     const { family, area, state, pinnedTo } = group
     const clients = nameClients(service, group, served)
@@ -56,9 +56,10 @@ export function nameClients(
 ): string {
   return [
     service,
-    served.some((one) => one.area === area && one.viewer === viewer) && `over ${family === 'ipv4' ? 'IPv4' : 'IPv6'}`,
+    served.some((group) => group.area === area && group.viewer === viewer) &&
+      `over ${family === 'ipv4' ? 'IPv4' : 'IPv6'}`,
     area !== undefined && served.length > 0 && `in ${area}`,
-    served.some((one) => one.area === area && one.family === family) && `as seen from ${viewer ?? 'most places'}`,
+    served.some((group) => group.area === area && group.family === family) && `as seen from ${viewer ?? 'most places'}`,
   ]
     .filter(Boolean)
     .join(' ')
@@ -72,15 +73,15 @@ function describeAnswers(state: GroupReading['state'], failing: string, { arePas
 }
 
 /** Finds the override that applies to an endpoint. */
-export type OverrideOf = ReturnType<typeof rankOverrides>
+export type OverrideLookup = ReturnType<typeof rankOverrides>
 
-function formatFailing({ failing }: ServiceReading, overrideOf?: OverrideOf): string {
+function formatFailing({ failing }: ServiceReading, overrideOf?: OverrideLookup): string {
   const ids = failing.map(({ id }) => id)
   return formatEndpoints(ids, overrideOf)
 }
 
 /** Formats a list of endpoints. A forgotten override is the usual cause of a failure, so it is named. */
-export function formatEndpoints(ids: readonly string[], overrideOf?: OverrideOf): string {
+export function formatEndpoints(ids: readonly string[], overrideOf?: OverrideLookup): string {
   const names = ids.map((id, i) => {
     const override = i < NAMED ? overrideOf?.(id) : undefined
     return override?.action === 'up' ? `${id} (forced up by ${override.author})` : id
@@ -91,10 +92,10 @@ export function formatEndpoints(ids: readonly string[], overrideOf?: OverrideOf)
 const NAMED = 3
 
 /** One problem for each service with an alarm that fires. */
-export function listProblems(alarms: readonly Alarm[]): readonly FoundProblem[] {
+export function listAlarmProblems(alarms: readonly Alarm[]): readonly FoundProblem[] {
   const firing = alarms.filter(({ isFiring }) => isFiring)
   return [...Map.groupBy(firing, ({ service }) => service)].map(([subject, own]) => {
-    const failedShare = maxOf(own.map((one) => one.failedShare ?? 0))
+    const failedShare = maxOf(own.map((alarm) => alarm.failedShare ?? 0))
     return {
       level: 'error',
       subject,
@@ -109,7 +110,7 @@ export function listProblems(alarms: readonly Alarm[]): readonly FoundProblem[] 
  * One note for each service that answers with a failing address. One failing address beside working ones is no outage, but the service is
  * not "all healthy" either (A8).
  */
-export function listNotes(readings: Readings): readonly FoundNote[] {
+export function listFailingAddressNotes(readings: AnswerReadings): readonly FoundNote[] {
   return [...readings.all].flatMap(([service, reading]) => {
     if (reading.failing.length === 0) return []
     const message = `service ${service} answers with addresses that fail their probes: ${formatFailing(reading)}`

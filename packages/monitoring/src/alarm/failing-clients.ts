@@ -67,7 +67,9 @@ export class FailingClients {
     }
     this.all = all
     this.#timers = timers
-    this.#firing = new Set(all.flatMap((one) => (one.timer.isFiring ? `${one.service} ${clientsOf(one.group)}` : [])))
+    this.#firing = new Set(
+      all.flatMap((failing) => (failing.timer.isFiring ? `${failing.service} ${clientsKey(failing.group)}` : [])),
+    )
     this.#excused = excused
   }
 
@@ -80,7 +82,7 @@ export class FailingClients {
   }
 
   isFiring(service: string, group: ClientGroup): boolean {
-    return this.#firing.size > 0 && this.#firing.has(`${service} ${clientsOf(group)}`)
+    return this.#firing.size > 0 && this.#firing.has(`${service} ${clientsKey(group)}`)
   }
 
   /**
@@ -121,18 +123,18 @@ function listGroups(
   reading: ServiceReading | undefined,
   timed: readonly FailingGroup[] = [],
 ): ReadonlyMap<string, GroupReading> {
-  const groups = new Map(reading?.groups.map((group) => [`${clientsOf(group)} ${group.pinnedTo ?? ''}`, group]))
+  const groups = new Map(reading?.groups.map((group) => [`${clientsKey(group)} ${group.pinnedTo ?? ''}`, group]))
   for (const { group } of timed) {
     const { pinnedTo = '' } = group
-    const whole = groups.get(`${clientsOf(group)} `)
-    const name = `${clientsOf(group)} ${pinnedTo}`
+    const whole = groups.get(`${clientsKey(group)} `)
+    const name = `${clientsKey(group)} ${pinnedTo}`
     if (whole !== undefined && !groups.has(name)) groups.set(name, { ...whole, pinnedTo })
   }
   return groups
 }
 
 /** A key for a group of clients. It is equal for a group and its pinned parts. */
-export function clientsOf({ family, viewer = '', area = '' }: ClientGroup): string {
+export function clientsKey({ family, viewer = '', area = '' }: ClientGroup): string {
   return `${family} ${viewer} ${area}`
 }
 

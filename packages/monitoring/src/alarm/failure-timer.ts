@@ -1,5 +1,5 @@
 import { checkTimeMs } from '@windrose/health'
-import type { Failure } from './probe-results.ts'
+import type { AddressFault } from './probe-results.ts'
 import type { GroupReading } from './read-answers.ts'
 
 /** For how long the answers of one group of clients have failed. It runs backwards while they pass, so one success does not reset it. */
@@ -10,7 +10,7 @@ export interface FailureTimer {
   /** For how long the answers have passed without a break. */
   readonly passedMs: number
   /** The last failure that has a check. An empty answer has none. */
-  readonly failure: Failure | undefined
+  readonly failure: AddressFault | undefined
   readonly isFiring: boolean
 }
 
@@ -51,7 +51,7 @@ function stateOf(read: GroupReading['state'], before: FailureTimer | undefined):
 }
 
 /** The part of the check time that is left when the first probe has failed. */
-function remainingCheckMs({ check, wasReached }: Failure): number {
+function remainingCheckMs({ check, wasReached }: AddressFault): number {
   if (check === undefined) return 0
   if (check.type === 'push') return wasReached ? 0 : check.ttlMs
   return checkTimeMs(check)[0] + check.intervalMs * check.jitter

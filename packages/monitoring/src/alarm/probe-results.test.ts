@@ -1,4 +1,4 @@
-import { allOf, markUnready, TargetState } from '@windrose/health'
+import { allChecksRule, markUnready, TargetState } from '@windrose/health'
 import fc from 'fast-check'
 import { ProbeResults } from './probe-results.ts'
 
@@ -17,13 +17,13 @@ function resultsOf(
   text,
   { change = (rule) => rule, isOnTrial = false, vantages = [], named = undefined, family = 'ipv4', checks = 2 } = {},
 ) {
-  const reports = text.split(' ').map((one) => {
-    const [vantage, ...words] = one.split(/[:,]/)
+  const reports = text.split(' ').map((word) => {
+    const [vantage, ...words] = word.split(/[:,]/)
     const states = Uint8Array.from(words, (word) => REPORTED[word][0])
     return { vantage, states, details: (i) => REPORTED[words[i]][1] }
   })
   const counting = [...reports[0].states.keys()].slice(0, checks)
-  const rule = change(allOf(counting.map((target) => ({ target }))))
+  const rule = change(allChecksRule(counting.map((target) => ({ target }))))
   const endpoints = [{ rule, counting, positions: new Map(counting.entries()) }]
   const index = {
     endpoints,

@@ -4,15 +4,15 @@ import {
   type CountedProbes,
   type DetailLookup,
   evaluateRule,
-  hasFamily,
   hasRoles,
   mayVote,
+  reachesFamily,
   TargetState,
   unmarked,
 } from '@windrose/health'
 
 /** What one connected server or agent reports, by position of the target. */
-export interface Report {
+export interface VoterReport {
   readonly vantage: string
   readonly states: Uint8Array
   readonly details: DetailLookup
@@ -23,7 +23,7 @@ export interface Report {
 export const PUSHES = ''
 
 /** How an address fails its probes. */
-export interface Failure {
+export interface AddressFault {
   /** The check that finds this failure first. An alias without addresses has none. */
   readonly check: Check | undefined
   /** Whether some vantage has reached the address before. */
@@ -36,12 +36,12 @@ type Result = 'passes' | 'fails' | 'unreached' | 'unknown'
 /** Tells from the latest probe of each vantage whether an address is failing (A5). It knows nothing of verdicts or overrides. */
 export class ProbeResults {
   readonly #index: EndpointIndex
-  readonly #reports: readonly Report[]
-  readonly #byVantage: ReadonlyMap<string, readonly Report[]>
+  readonly #reports: readonly VoterReport[]
+  readonly #byVantage: ReadonlyMap<string, readonly VoterReport[]>
   readonly #isOnTrial: (endpoint: string) => boolean
   readonly #sound = new Map<number, boolean>()
 
-  constructor(index: EndpointIndex, reports: readonly Report[], isOnTrial: (endpoint: string) => boolean) {
+  constructor(index: EndpointIndex, reports: readonly VoterReport[], isOnTrial: (endpoint: string) => boolean) {
     this.#index = index
     this.#reports = reports
     this.#byVantage = Map.groupBy(reports, ({ vantage }) => vantage)
@@ -64,7 +64,7 @@ export class ProbeResults {
   }
 
   /** The result of an endpoint for the clients of a view; 0 is the global one. */
-  of(row: number, view: number): Failure | 'passes' | 'unknown' {
+  of(row: number, view: number): AddressFault | 'passes' | 'unknown' {
     const { endpoints, targets, table } = this.#index
     const { id, rule, positions, counting } = endpoints[row]!
     const results = new Map(counting.map((i) => [i, this.#ofTarget(i, table.health.vantages[view - 1])]))
@@ -90,7 +90,7 @@ export class ProbeResults {
   }
 
   /** How the latest probe of one process counts. */
-  ofReport(report: Report, position: number, read: typeof worstResultOf = resultOf): Result {
+  ofReport(report: VoterReport, position: number, read: typeof worstResultOf = resultOf): Result {
     const { check } = this.#index.targets[position]!
     const result = mayVote(report.vantage, check) ? read(report, position, check) : 'unknown'
     if (result !== 'unreached' || check.vantages === undefined) return result
@@ -102,20 +102,22 @@ export class ProbeResults {
   }
 
   #ofTarget(position: number, viewer: string | undefined, read: typeof worstResultOf = resultOf): Result {
-    const at = (reports: readonly Report[] = []): Result =>
-      combine(reports.map((one) => this.ofReport(one, position, read)))
+    const at = (reports: readonly VoterReport[] = []): Result =>
+      combine(reports.map((voter) => this.ofReport(voter, position, read)))
     const own = viewer === undefined ? 'unknown' : at(this.#byVantage.get(viewer))
     return own === 'unknown' ? combine(this.#byVantage.values().map(at).toArray()) : own
   }
 
   /** A vantage that a check names counts from its first probe (C9). */
-  #mustReach({ vantage, states }: Report, position: number): boolean {
+  #mustReach({ vantage, states }: VoterReport, position: number): boolean {
     const { targets } = this.#index
-    return targets[position]!.check.vantages !== undefined && vantage !== PUSHES && hasFamily(states, targets, position)
+    return (
+      targets[position]!.check.vantages !== undefined && vantage !== PUSHES && reachesFamily(states, targets, position)
+    )
   }
 }
 
-function resultOf({ states, details }: Report, position: number): Result {
+function resultOf({ states, details }: VoterReport, position: number): Result {
   if (states[position] === TargetState.up) return 'passes'
   const detail = details(position)
   if (states[position] === TargetState.none) return detail?.hasFailed ? 'unreached' : 'unknown'
@@ -123,7 +125,7 @@ function resultOf({ states, details }: Report, position: number): Result {
 }
 
 /** The worst that this state can count as. A named vantage counts as soon as it reaches any other target of the family. */
-function worstResultOf({ vantage, states }: Report, position: number, check: Check): Result {
+function worstResultOf({ vantage, states }: VoterReport, position: number, check: Check): Result {
   if (states[position] === TargetState.up) return 'passes'
   const mayCount = check.vantages !== undefined && vantage !== PUSHES
   return states[position] === TargetState.none && !mayCount ? 'unreached' : 'fails'
@@ -131,7 +133,7 @@ function worstResultOf({ vantage, states }: Report, position: number, check: Che
 
 /** Half of those that have ever reached an address are enough to fail it. The others count only if nobody has. */
 function combine(results: readonly Result[]): Result {
-  const count = (wanted: Result): number => results.filter((one) => one === wanted).length
+  const count = (wanted: Result): number => results.filter((result) => result === wanted).length
   if (count('passes') > count('fails')) return 'passes'
   if (count('fails') > 0) return 'fails'
   return count('unreached') > 0 ? 'unreached' : 'unknown'

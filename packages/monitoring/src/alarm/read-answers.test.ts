@@ -51,24 +51,31 @@ test('the share of failing answers is the same as with a decision for every clas
   const fixtures = anyFixture(['nearest', 'geo', 'failover', 'latency'])
   const orders = fc.array(fc.uniqueArray(fc.nat(6), { maxLength: 4 }), { minLength: 8, maxLength: 20 })
   await fc.assert(
-    fc.property(fixtures, anyClient, orders, fc.array(fc.nat(12)), anyShares, (one, client, all, failing, shares) => {
-      const classes = all.map((sites) => ({ ...client, sites }))
-      const shareOf = ({ variants, basis }) =>
-        variants
-          .filter(({ endpoints }) => endpoints.length > 0)
-          .filter((variant) => wholeAnswer(variant).every(({ index }) => failing.includes(index)))
-          .reduce(
-            (sum, { share }) => sum + share,
-            Number(variants.length === 0 && isAllDown(basis) && one.service.onAllDown !== 'serve_all'),
-          )
-      const exact = listDependants(one.service, classes).flatMap(({ families, clients }) =>
-        families.flatMap((family) =>
-          clients.map((who) => shareOf(decide(one.service, family, who, one.health, shares))),
-        ),
-      )
-      const mean = exact.reduce((sum, share) => sum + share / exact.length, 0)
-      expect(read(one, failing, { classes, shares }).failingShare).toBeCloseTo(mean, 9)
-    }),
+    fc.property(
+      fixtures,
+      anyClient,
+      orders,
+      fc.array(fc.nat(12)),
+      anyShares,
+      (fixture, client, all, failing, shares) => {
+        const classes = all.map((sites) => ({ ...client, sites }))
+        const shareOf = ({ variants, basis }) =>
+          variants
+            .filter(({ endpoints }) => endpoints.length > 0)
+            .filter((variant) => wholeAnswer(variant).every(({ index }) => failing.includes(index)))
+            .reduce(
+              (sum, { share }) => sum + share,
+              Number(variants.length === 0 && isAllDown(basis) && fixture.service.onAllDown !== 'serve_all'),
+            )
+        const exact = listDependants(fixture.service, classes).flatMap(({ families, clients }) =>
+          families.flatMap((family) =>
+            clients.map((who) => shareOf(decide(fixture.service, family, who, fixture.health, shares))),
+          ),
+        )
+        const mean = exact.reduce((sum, share) => sum + share / exact.length, 0)
+        expect(read(fixture, failing, { classes, shares }).failingShare).toBeCloseTo(mean, 9)
+      },
+    ),
     { numRuns: 500 },
   )
 })

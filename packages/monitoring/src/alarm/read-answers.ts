@@ -1,8 +1,8 @@
 import type { EndpointIndex } from '@windrose/fleet'
-import { classesOf, type Dependants, listDependants } from '@windrose/guarantees'
+import { clientClassesOf, type Dependants, listDependants } from '@windrose/guarantees'
 import { type Decision, type Endpoint, type Family, isAllDown, type Service } from '@windrose/steering'
-import { byView, type Counted, listDecisions, sharesOfAnswers } from './decisions.ts'
-import type { Failure, ProbeResults } from './probe-results.ts'
+import { byView, type CountedDecision, listDecisions, sharesOfAnswers } from './decisions.ts'
+import type { AddressFault, ProbeResults } from './probe-results.ts'
 
 /** What the clients of a service get that have one family, fence and view. */
 export interface GroupReading {
@@ -23,7 +23,7 @@ export interface GroupReading {
    */
   readonly state: (typeof STATES)[number]
   /** Of one failing address in those answers. */
-  readonly failure?: Failure | undefined
+  readonly failure?: AddressFault | undefined
 }
 
 /** The clients of a service that have one family, fence and view. */
@@ -51,7 +51,7 @@ export function readAnswers(service: Service, index: EndpointIndex, results: Pro
   const failing = new Set<Endpoint>()
   let failed = 0
   let total = 0
-  for (const dependants of listDependants(service, classesOf(service, index.maps))) {
+  for (const dependants of listDependants(service, clientClassesOf(service, index.maps))) {
     for (const family of dependants.families) {
       const isSafe = cannotFail(dependants, family, results)
       for (const [view, clients] of byView(dependants.clients)) {
@@ -66,7 +66,7 @@ export function readAnswers(service: Service, index: EndpointIndex, results: Pro
           if (results.isSound(endpoint.index)) return 'passes'
           return known.getOrInsertComputed(endpoint, () => results.of(endpoint.index, view))
         }
-        const pinned = new Map<string, Failure>()
+        const pinned = new Map<string, AddressFault>()
         const judged = listDecisions(service, family, clients, index)
           .flatMap(splitCohorts)
           .map(({ decision, count }) => {
@@ -99,7 +99,7 @@ function cannotFail({ service, isNested, pools }: Dependants, family: Family, re
 function judge(
   decision: Decision,
   resultOf: ResultOf,
-  pinned: Map<string, Failure>,
+  pinned: Map<string, AddressFault>,
 ): Pick<GroupReading, 'state' | 'failure'> & { readonly share: number } {
   const { variants, basis, pick } = decision
   if (variants.length === 0) {
@@ -108,11 +108,11 @@ function judge(
   }
   let share = 0
   let unknown = 0
-  const failed = new Map<string, Failure>()
+  const failed = new Map<string, AddressFault>()
   for (const [endpoints, part] of sharesOfAnswers(decision)) {
     const results = endpoints.map(resultOf)
     if (results.length === 0 || results.includes('passes')) continue
-    const failures = results.filter((one) => typeof one === 'object')
+    const failures = results.filter((result) => typeof result === 'object')
     if (failures.length < results.length) unknown += part
     else {
       share += part
@@ -124,7 +124,7 @@ function judge(
   return { state: share + unknown > MOST ? 'unknown' : 'passing', share }
 }
 
-function chooseFailure(failures: readonly Failure[]): Failure {
+function chooseFailure(failures: readonly AddressFault[]): AddressFault {
   return failures.find(({ wasReached }) => wasReached) ?? failures[0]!
 }
 
@@ -132,7 +132,7 @@ function chooseFailure(failures: readonly Failure[]): Failure {
 const MOST = 0.5 + 1e-9
 
 /** Splits a decision by the cohorts of a partial drain. A partial drain always moves the same clients. */
-function splitCohorts(whole: Counted): readonly Counted[] {
+function splitCohorts(whole: CountedDecision): readonly CountedDecision[] {
   const { cohorts } = whole.decision
   return (
     cohorts?.map(({ decision, start, end }) => ({

@@ -1,21 +1,21 @@
 import type { EndpointIndex } from '@windrose/fleet'
 import type { Service } from '@windrose/steering'
 import { type Clock, TimeSlice } from '@windrose/system'
-import { ProbeResults, type Report } from './probe-results.ts'
+import { ProbeResults, type VoterReport } from './probe-results.ts'
 import { readAnswers, type ServiceReading } from './read-answers.ts'
-import { listReports, type Watched } from './reports.ts'
+import { listReports, type WatchedFleet } from './reports.ts'
 
 interface Read {
   readonly index: EndpointIndex
   readonly epochs: Int32Array
-  readonly reports: readonly Report[]
+  readonly reports: readonly VoterReport[]
 }
 
 /** Reads the answers of each steered service again when they or their probes may have changed. There may be thousands. */
-export class Readings {
+export class AnswerReadings {
   /** By name. */
   readonly all: Map<string, ServiceReading> = new Map()
-  readonly #fleet: Watched
+  readonly #fleet: WatchedFleet
   readonly #clock: Clock
   readonly #isOnTrial: (endpoint: string) => boolean
   #changed = new Set<string>()
@@ -23,7 +23,7 @@ export class Readings {
   #last: Read | undefined
   #restsUntil = 0
 
-  constructor(fleet: Watched, clock: Clock, isOnTrial: (endpoint: string) => boolean) {
+  constructor(fleet: WatchedFleet, clock: Clock, isOnTrial: (endpoint: string) => boolean) {
     this.#fleet = fleet
     this.#clock = clock
     this.#isOnTrial = isOnTrial
@@ -77,7 +77,7 @@ export class Readings {
     const { configuration, table, maps, endpointsOf } = index
     const last = this.#last
     const unsteered = new Set(configuration.unsteered)
-    const vantagesOf = (all: readonly Report[]): string => all.map(({ vantage }) => vantage).join()
+    const vantagesOf = (all: readonly VoterReport[]): string => all.map(({ vantage }) => vantage).join()
     const isSameTable = last?.index.table.epochs === table.epochs && last.index.maps === maps
     if (!isSameTable || vantagesOf(last.reports) !== vantagesOf(reports)) {
       const steered = configuration.services.filter((_, i) => !unsteered.has(i))

@@ -1,16 +1,16 @@
 import type { Fleet } from '@windrose/fleet'
 import { stateOfPush, type TargetDetail, TargetState } from '@windrose/health'
-import { PUSHES, type Report } from './probe-results.ts'
+import { PUSHES, type VoterReport } from './probe-results.ts'
 
 /** All that the alarm takes from a fleet: the answers in force, and the reports as they have arrived. */
-export type Watched = Pick<Fleet, 'endpointIndex' | 'voters' | 'details' | 'pushes' | 'clock'>
+export type WatchedFleet = Pick<Fleet, 'endpointIndex' | 'voters' | 'details' | 'pushes' | 'clock'>
 
 /** The latest results of each voting process, and the pushes. */
-export function listReports(fleet: Watched): readonly Report[] {
-  const probed = fleet.voters().map(({ key, vantage, reported: states, counted }): Report => {
+export function listReports(fleet: WatchedFleet): readonly VoterReport[] {
+  const probed = fleet.voters().map(({ key, vantage, reported: states, counted }): VoterReport => {
     // Details are large, and a healthy fleet never needs them.
-    let lookup: Report['details'] | undefined
-    const details: Report['details'] = (position) => {
+    let lookup: VoterReport['details'] | undefined
+    const details: VoterReport['details'] = (position) => {
       lookup ??= fleet.details(key)
       return lookup(position)
     }
@@ -20,7 +20,7 @@ export function listReports(fleet: Watched): readonly Report[] {
 }
 
 /** Endpoints that push are their own vantage. One that has never pushed is like an address that was never reached. */
-function reportPushes({ endpointIndex: { targets, pushing }, pushes, clock }: Watched): Report {
+function reportPushes({ endpointIndex: { targets, pushing }, pushes, clock }: WatchedFleet): VoterReport {
   const states = new Uint8Array(targets.length)
   const now = clock.now()
   const silent = new Set<number>()

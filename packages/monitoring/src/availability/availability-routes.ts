@@ -2,7 +2,7 @@ import { ApiError, chooseServices, formatTime, type Server } from '@windrose/cor
 import { formatCount, matchGlob } from '@windrose/text'
 import type { AliasLister } from '../incidents/reports/report-routes.ts'
 import { DAYS_KEPT } from './day-files.ts'
-import { DayStrips, USUAL_MS } from './day-strips.ts'
+import { DayStrips, DEFAULT_RANGE_MS } from './day-strips.ts'
 import type { ShareRecorder } from './share-recorder.ts'
 import type { DayExchange } from './sharing/day-exchange.ts'
 import { sumServices } from './sum-days.ts'
@@ -54,7 +54,7 @@ export function addAvailabilityRoutes({ routes, served, host, fleet, id }: Serve
     const names = asked.filter((name) => present.has(name) && isOfTeam(name))
     recorder.collect(names)
     const { services, notes } = await strips.of(names, team, now)
-    return { ...frame(startOfDay(now) - USUAL_MS, now, notes), services }
+    return { ...frame(startOfDay(now) - DEFAULT_RANGE_MS, now, notes), services }
   })
 
   routes.add('GET /api/v1/availability/minutes', async ({ service }) => {
@@ -73,7 +73,7 @@ function wholeDays(from: number | undefined, to: number | undefined, now: number
   const end = Math.min(now, Math.ceil((to ?? now) / DAY_MS) * DAY_MS)
   if (end <= oldest)
     throw new ApiError(400, `invalid to ${formatTime(to!)}: expected a time in the last ${DAYS_KEPT} days`)
-  const start = Math.max(oldest, startOfDay(from ?? end - USUAL_MS))
+  const start = Math.max(oldest, startOfDay(from ?? end - DEFAULT_RANGE_MS))
   if (start >= end)
     throw new ApiError(400, `invalid from ${formatTime(from!)}: expected a time before ${formatTime(end)}`)
   return { from: start, to: end }

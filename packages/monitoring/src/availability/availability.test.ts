@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { gzipSync } from 'node:zlib'
 import { Lifecycle } from '@windrose/core'
 import { Routes } from '@windrose/core/routes'
-import { dayOf } from '@windrose/history'
+import { utcDayOf } from '@windrose/history'
 import { openApi } from '@windrose/server/testing/control-api'
 import { openTeams, SHOP } from '@windrose/server/testing/teams'
 import { realClock, realDisk, Value } from '@windrose/system'
@@ -60,17 +60,17 @@ function pass(processes, seconds, byService = { web: failing(0) }, elapsedMs = 2
   }
 }
 
-const fileOf = (time) => join(stateDir, 'availability', `${dayOf(time)}.jsonl.gz`)
+const fileOf = (time) => join(stateDir, 'availability', `${utcDayOf(time)}.jsonl.gz`)
 const events = () => teams.server.lines.map(({ event }) => event)
 
 test('the report has what users got, each site without steering, and announced and missing time apart', async () => {
-  const one = await start()
-  pass(one, 20, { web: failing(0.5, 1) })
-  pass(one, 80, { web: failing(0, 1) })
-  pass(one, 50, {})
-  pass(one, 60, { web: { ...failing(0.5), isAnnounced: true } })
-  pass(one, 100)
-  const report = await one.get('?from=2026-03-09T11:00:00Z&limit=2')
+  const started = await start()
+  pass(started, 20, { web: failing(0.5, 1) })
+  pass(started, 80, { web: failing(0, 1) })
+  pass(started, 50, {})
+  pass(started, 60, { web: { ...failing(0.5), isAnnounced: true } })
+  pass(started, 100)
+  const report = await started.get('?from=2026-03-09T11:00:00Z&limit=2')
   expect(report).toMatchObject({ estimatedBy: 'fra/ns1', from: '2026-03-09T00:00:00.000Z', servicesLeftOut: 5 })
   expect(report.services[0]).toMatchObject({
     ...{ service: 'web', availability: 0.95, measuredSeconds: 200, lostSeconds: 10 },
@@ -82,15 +82,15 @@ test('the report has what users got, each site without steering, and announced a
 })
 
 test('time on the last resort is neither measured nor missing, and its incident has it after a restart', async () => {
-  const one = await start()
-  pass(one, 100)
+  const started = await start()
+  pass(started, 100)
   const services = [{ service: 'web' }]
-  one.incidents.all = [{ id: 'fra-1', site: 'fra', firstFailureAt: now, cachesExpireAt: now, services }]
-  pass(one, 20, { web: { ...failing(0.5, 1), lastResort: 0.5 } })
-  pass(one, 300, { web: { ...failing(0, 1), lastResort: 1 } })
-  pass(one, 60, { web: { ...failing(0, 1), lastResort: 1, isAnnounced: true } })
-  expect((await one.get('/minutes?service=web')).failedShares.slice(-9, -6)).toEqual([0, 0.1667, 0])
-  await one.lifecycle.stop()
+  started.incidents.all = [{ id: 'fra-1', site: 'fra', firstFailureAt: now, cachesExpireAt: now, services }]
+  pass(started, 20, { web: { ...failing(0.5, 1), lastResort: 0.5 } })
+  pass(started, 300, { web: { ...failing(0, 1), lastResort: 1 } })
+  pass(started, 60, { web: { ...failing(0, 1), lastResort: 1, isAnnounced: true } })
+  expect((await started.get('/minutes?service=web')).failedShares.slice(-9, -6)).toEqual([0, 0.1667, 0])
+  await started.lifecycle.stop()
   const later = await start()
   expect(await later.web('&from=2026-03-09T00:00:00Z')).toMatchObject({
     ...{ measuredSeconds: 110, lostSeconds: 10, lastResortSeconds: 310, announcedSeconds: 60, noDataSeconds: 43_200 },
@@ -101,7 +101,7 @@ test('time on the last resort is neither measured nor missing, and its incident 
 })
 
 test('the incident of an unreliable pool has the failures that led up to it, but not those before a long pause', async () => {
-  const one = await start()
+  const started = await start()
   for (const [seconds, share] of [
     [10, 1],
     [400, 0],
@@ -110,39 +110,39 @@ test('the incident of an unreliable pool has the failures that led up to it, but
     [20, 0.5],
     [150, 0],
   ]) {
-    pass(one, seconds, { web: failing(share) })
-    await one.save()
+    pass(started, seconds, { web: failing(share) })
+    await started.save()
   }
   const services = [{ service: 'web', outages: [{ began: { earliest: null, latest: now } }] }]
-  one.incidents.all = [{ id: 'fra-1', site: 'fra', firstFailureAt: now, cachesExpireAt: now, services }]
-  expect((await one.web()).costliest).toMatchObject([
+  started.incidents.all = [{ id: 'fra-1', site: 'fra', firstFailureAt: now, cachesExpireAt: now, services }]
+  expect((await started.web()).costliest).toMatchObject([
     { incident: 'fra-1', lostSeconds: 22 },
     { incident: null, lostSeconds: 10 },
   ])
 })
 
 test('a long pause of the process is time without data', async () => {
-  const one = await start()
-  pass(one, 3600, undefined, 3_600_000)
-  expect(await one.web()).toMatchObject({ measuredSeconds: 30 })
+  const started = await start()
+  pass(started, 3600, undefined, 3_600_000)
+  expect(await started.web()).toMatchObject({ measuredSeconds: 30 })
 })
 
 test('the smallest loss keeps the figure below 100 %, also after a restart', async () => {
-  const one = await start()
-  pass(one, 2, { web: failing(1e-8) })
-  await one.lifecycle.stop()
+  const started = await start()
+  pass(started, 2, { web: failing(1e-8) })
+  await started.lifecycle.stop()
   expect((await (await start()).web()).availability).toBeLessThan(1)
 })
 
 test('a crash loop is one period, and answers without an address are another', async () => {
-  const one = await start()
+  const started = await start()
   for (let i = 0; i < 10; i++) {
-    pass(one, 20, { web: failing(0.5) })
-    pass(one, 100)
-    await one.save()
+    pass(started, 20, { web: failing(0.5) })
+    pass(started, 100)
+    await started.save()
   }
-  pass(one, 10, { web: { ...failing(0), share: 1 } })
-  expect((await one.web()).costliest).toMatchObject([
+  pass(started, 10, { web: { ...failing(0), share: 1 } })
+  expect((await started.web()).costliest).toMatchObject([
     { site: 'fra', lostSeconds: 100 },
     { site: null, lostSeconds: 10 },
   ])
@@ -150,21 +150,21 @@ test('a crash loop is one period, and answers without an address are another', a
 
 test('an incident at midnight has the same cost in both reports months later, without the noise before it', async () => {
   now = Date.parse('2026-03-09T23:29:00Z')
-  const one = await start()
+  const started = await start()
   for (let i = 0; i < 30; i++) {
-    pass(one, 58, { web: failing(0.01) })
-    pass(one, 2)
-    await one.save()
+    pass(started, 58, { web: failing(0.01) })
+    pass(started, 2)
+    await started.save()
   }
-  pass(one, 50)
+  pass(started, 50)
   const firstFailureAt = now
-  pass(one, 20, { web: failing(1) })
-  await one.save()
+  pass(started, 20, { web: failing(1) })
+  await started.save()
   const names = ['web', 'shop', 'mail']
   const services = names.map((service) => ({ service }))
-  one.incidents.all = [{ id: 'fra-1', site: 'fra', firstFailureAt, cachesExpireAt: now, services }]
-  pass(one, 20, { web: failing(0.5), shop: failing(0, 1) })
-  await one.lifecycle.stop()
+  started.incidents.all = [{ id: 'fra-1', site: 'fra', firstFailureAt, cachesExpireAt: now, services }]
+  pass(started, 20, { web: failing(0.5), shop: failing(0, 1) })
+  await started.lifecycle.stop()
   const incident = { ids: new Set(['fra-1']), services: new Set(names), from: now, to: now }
   now += 200 * DAY_MS
   const later = await start()
@@ -218,26 +218,26 @@ test.each([
     if (code === 'ETIMEDOUT') await realDisk[call](...args)
     throw Object.assign(new Error(code), { code })
   }
-  const one = await start({ disk })
+  const started = await start({ disk })
   for (let i = 0; i < 3; i++) {
-    pass(one, 10)
-    await one.save()
+    pass(started, 10)
+    await started.save()
     now += DAY_MS
   }
-  const strip = () => one.get('/days?services=web')
+  const strip = () => started.get('/days?services=web')
   expect((await strip()).notes).toEqual(call === 'read' ? [expect.stringContaining('cannot be read')] : [])
   Object.assign(disk, realDisk)
-  await one.save()
+  await started.save()
   expect(await strip()).toMatchObject({ notes: [], services: [{ measuredSeconds: 40 }] })
   expect(await (await start()).web()).toMatchObject({ measuredSeconds: 40 })
   expect(events()).toEqual(['history_not_written'])
 })
 
 test('a disk that stays full leaves the last seven days in memory', async () => {
-  const one = await start({ disk: { ...realDisk, replace: () => Promise.reject(new Error('full')) } })
-  for (let i = 0; i < 10; i++, now += DAY_MS) pass(one, 10)
-  await one.save()
-  expect(await one.web()).toMatchObject({ measuredSeconds: 70 })
+  const started = await start({ disk: { ...realDisk, replace: () => Promise.reject(new Error('full')) } })
+  for (let i = 0; i < 10; i++, now += DAY_MS) pass(started, 10)
+  await started.save()
+  expect(await started.web()).toMatchObject({ measuredSeconds: 70 })
 })
 
 test.each([
@@ -265,41 +265,41 @@ test.each([
 test('400 days are kept, and a clock that jumps by years deletes only one more', async () => {
   mkdirSync(join(stateDir, 'availability'))
   for (let i = 1; i <= 410; i++) writeFileSync(fileOf(NOON - i * DAY_MS), gzipSync('["web",null,[1000,0,0,0],[],[]]'))
-  const one = await start()
+  const started = await start()
   for (now of [NOON, NOON + 5000 * DAY_MS, 0, NOON + 60_000]) {
-    pass(one, 10)
-    await one.save()
+    pass(started, 10)
+    await started.save()
   }
-  expect(await one.web('&from=2000-01-01T00:00:00Z')).toMatchObject({ measuredSeconds: 398 + 20 })
+  expect(await started.web('&from=2000-01-01T00:00:00Z')).toMatchObject({ measuredSeconds: 398 + 20 })
   expect(readdirSync(join(stateDir, 'availability'))).toHaveLength(401)
 })
 
 test('a polled strip reads no file, moves on at midnight, and agrees with the report', async () => {
   const disk = { ...realDisk, read: jest.fn(realDisk.read), list: jest.fn(realDisk.list) }
-  const one = await start({ disk })
-  const strip = async () => (await one.get('/days?services=gone,web')).services[0]
-  pass(one, 10, { web: failing(0.5) })
+  const started = await start({ disk })
+  const strip = async () => (await started.get('/days?services=gone,web')).services[0]
+  pass(started, 10, { web: failing(0.5) })
   await strip()
   now += 2 * DAY_MS
-  pass(one, 10)
-  await one.save()
+  pass(started, 10)
+  await started.save()
   await strip()
   jest.clearAllMocks()
-  pass(one, 10)
+  pass(started, 10)
   const { days, ...figures } = await strip()
   expect([...disk.read.mock.calls, ...disk.list.mock.calls]).toEqual([])
   expect(days.map(({ availability }) => availability)).toEqual([...Array(28).fill(null), 0.5, null, 1])
-  expect(await one.web()).toMatchObject(figures)
+  expect(await started.web()).toMatchObject(figures)
 })
 
 test('the minutes have the failed share of the last hour, and null without data', async () => {
-  const one = await start()
-  pass(one, 4200, { web: failing(0.25) })
-  pass(one, 60, {})
-  pass(one, 60)
+  const started = await start()
+  pass(started, 4200, { web: failing(0.25) })
+  pass(started, 60, {})
+  pass(started, 60)
   now += 59_000
   const failedShares = [...Array(57).fill(0.25), null, 0, null]
-  expect(await one.get('/minutes?service=web')).toMatchObject({ from: '2026-03-09T12:13:00.000Z', failedShares })
+  expect(await started.get('/minutes?service=web')).toMatchObject({ from: '2026-03-09T12:13:00.000Z', failedShares })
 })
 
 test.each([
@@ -317,12 +317,12 @@ test.each([
 })
 
 test('a team sees neither the past of a name that another team had, nor its removed services', async () => {
-  const one = await start()
-  pass(one, 10, { mail: failing(1), jobs: failing(1) })
+  const started = await start()
+  pass(started, 10, { mail: failing(1), jobs: failing(1) })
   const mail = 'services: { post: { policy: failover, pools: { fra: [198.51.100.129] } } }'
   await teams.apply({ shop: SHOP.replaceAll('jobs', 'mail'), mail })
-  pass(one, 10, { mail: failing(0) })
-  await one.save()
+  pass(started, 10, { mail: failing(0) })
+  await started.save()
   const { get } = await start()
   const clean = [{ service: 'mail', availability: 1, measuredSeconds: 10 }]
   expect((await get('?team=shop&service=m*')).services).toMatchObject(clean)

@@ -6,7 +6,7 @@ import type { IncidentTracker } from '../incidents/incident-tracker.ts'
 import type { AliasLister, CostReader } from '../incidents/reports/report-routes.ts'
 import { addAvailabilityRoutes } from './availability-routes.ts'
 import { DayFiles } from './day-files.ts'
-import { Days } from './days.ts'
+import { AvailabilityDays } from './days.ts'
 import { ShareRecorder } from './share-recorder.ts'
 import { DayExchange } from './sharing/day-exchange.ts'
 import { sumIncident } from './sum-days.ts'
@@ -30,7 +30,7 @@ export function startAvailability(server: Server, { shares, incidents, listAlias
   const { ownsState } = lifecycle
   let { configuration } = served.configured
   const teamOf = (service: string): string | undefined => teamOfService(configuration, service)?.name
-  const days = new Days(new DayFiles(host, stateDir, server.damage.report), log, clock)
+  const days = new AvailabilityDays(new DayFiles(host, stateDir, server.damage.report), log, clock)
   const recorder = new ShareRecorder(days, { clock, incidents, teamOf })
   served.followFiles(() => {
     // The time until now belongs to the team that had the service.

@@ -1,5 +1,5 @@
 import { minOf } from '@windrose/system'
-import { addTally, countedMsOf, DAY_MS, newTally, type Row, type Tally } from './tally.ts'
+import { type AvailabilityTally, addTally, countedMsOf, createTally, DAY_MS, type ServiceDay } from './tally.ts'
 
 /*
  * A day of a service is a list of blocks, so that a server can take exactly the time that it lacks from another one. Each 10 s make
@@ -8,15 +8,15 @@ import { addTally, countedMsOf, DAY_MS, newTally, type Row, type Tally } from '.
  */
 
 /** The counts of a stretch of one day. Its times are milliseconds since the start of the day, and multiples of SLOT_MS. */
-export interface Block {
+export interface TimeBlock {
   readonly from: number
   readonly to: number
-  readonly tally: Tally
+  readonly tally: AvailabilityTally
 }
 
 /** A row with its times. The blocks are in order, do not overlap, and are at least one. */
-export interface BlockRow extends Omit<Row, 'tally'> {
-  readonly blocks: Block[]
+export interface BlockRow extends Omit<ServiceDay, 'tally'> {
+  readonly blocks: TimeBlock[]
 }
 
 /** The length of the shortest block. */
@@ -30,28 +30,28 @@ export function slotOf(timeMs: number): number {
 }
 
 /** The time in a block that has data. A clock that was set back has counted more than fits into it. */
-export function coveredMsOf({ from, to, tally }: Block): number {
+export function coveredMsOf({ from, to, tally }: TimeBlock): number {
   const countedMs = Math.round(countedMsOf(tally))
   // A stored day may lack the seconds around midnight, and still counts as whole.
   return countedMs > DAY_MS - SLOT_MS ? to - from : Math.min(countedMs, to - from)
 }
 
 /** Whether a block has data for all of its time. */
-export function isWhole(block: Block): boolean {
+export function isWholeBlock(block: TimeBlock): boolean {
   return coveredMsOf(block) === block.to - block.from
 }
 
 /** Adds counts to a list, and joins them with all blocks that they overlap. The list owns the tally from then on. */
-export function addBlock(blocks: Block[], block: Block): void {
+export function addBlock(blocks: TimeBlock[], block: TimeBlock): void {
   let first = blocks.length
   while (first > 0 && blocks[first - 1]!.to > block.from) first--
   blocks.splice(first, 0, block)
   while (blocks[first + 1] !== undefined && blocks[first + 1]!.from < blocks[first]!.to) joinAt(blocks, first)
-  compact(blocks)
+  compactBlocks(blocks)
 }
 
 /** Merges the blocks that need not stay apart. */
-export function compact(blocks: Block[]): void {
+export function compactBlocks(blocks: TimeBlock[]): void {
   for (let i = blocks.length - 2; i >= 0; i--) {
     if (i + 1 >= blocks.length || !areHalves(blocks[i]!, blocks[i + 1]!)) continue
     joinAt(blocks, i)
@@ -69,15 +69,20 @@ export function compact(blocks: Block[]): void {
 }
 
 /** The counts of all blocks, in a new tally. */
-export function sumBlocks(blocks: readonly Block[]): Tally {
-  const sum = newTally()
+export function sumBlocks(blocks: readonly TimeBlock[]): AvailabilityTally {
+  const sum = createTally()
   for (const { tally } of blocks) addTally(sum, tally)
   return sum
 }
 
-function areHalves(first: Block, second: Block): boolean {
+function areHalves(first: TimeBlock, second: TimeBlock): boolean {
   const size = second.to - first.from
-  return first.to === second.from && alignedSize(first.from, second.to) === size && isWhole(first) && isWhole(second)
+  return (
+    first.to === second.from &&
+    alignedSize(first.from, second.to) === size &&
+    isWholeBlock(first) &&
+    isWholeBlock(second)
+  )
 }
 
 /** The length of the smallest block of the binary counter that contains this time. */
@@ -85,11 +90,12 @@ function alignedSize(from: number, to: number): number {
   return SLOT_MS << (32 - Math.clz32((from / SLOT_MS) ^ (to / SLOT_MS - 1)))
 }
 
-function joinAt(blocks: Block[], i: number): void {
-  const one = blocks[i]!
+function joinAt(blocks: TimeBlock[], i: number): void {
+  const block = blocks[i]!
   const next = blocks[i + 1]!
   // The longer block takes the counts of the other, because it has more losses to copy.
-  const [sum, more] = one.to - one.from < next.to - next.from ? [next.tally, one.tally] : [one.tally, next.tally]
+  const [sum, more] =
+    block.to - block.from < next.to - next.from ? [next.tally, block.tally] : [block.tally, next.tally]
   addTally(sum, more)
-  blocks.splice(i, 2, { from: Math.min(one.from, next.from), to: Math.max(one.to, next.to), tally: sum })
+  blocks.splice(i, 2, { from: Math.min(block.from, next.from), to: Math.max(block.to, next.to), tally: sum })
 }

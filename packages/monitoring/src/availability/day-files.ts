@@ -1,10 +1,10 @@
 import { join } from 'node:path'
 import type { Host, ServiceChoice } from '@windrose/core'
-import { dayOf } from '@windrose/history'
+import { utcDayOf } from '@windrose/history'
 import { type DamageReporter, TimeSlice } from '@windrose/system'
 import type { BlockRow } from './blocks.ts'
 import { formatRow, readBlockRow, readRow, serviceOfLine } from './row-lines.ts'
-import type { Row } from './tally.ts'
+import type { ServiceDay } from './tally.ts'
 
 /** The number of days that are kept. Thirteen months have at most 397. */
 export const DAYS_KEPT = 400
@@ -24,7 +24,7 @@ export class DayFiles {
   }
 
   fileOf(day: number): string {
-    return join(this.folder, `${dayOf(day)}.jsonl.gz`)
+    return join(this.folder, `${utcDayOf(day)}.jsonl.gz`)
   }
 
   /** The days that have a file, oldest first. */
@@ -35,7 +35,7 @@ export class DayFiles {
   }
 
   /** The sums of some services. A day without a file has no rows. */
-  async read(day: number, isWanted: ServiceChoice): Promise<readonly Row[] | 'damaged'> {
+  async read(day: number, isWanted: ServiceChoice): Promise<readonly ServiceDay[] | 'damaged'> {
     return this.#readOwn(day, isWanted, (line) => readRow(line, day))
   }
 
@@ -77,7 +77,7 @@ export class DayFiles {
    */
   async prune(day: number): Promise<void> {
     const { disk } = this.#host
-    const earlier = (await this.list()).filter((one) => one < day)
+    const earlier = (await this.list()).filter((stored) => stored < day)
     for (const old of earlier.slice(0, 1 - DAYS_KEPT)) await disk.remove(this.fileOf(old))
     for (const name of await disk.list(this.folder))
       if (name.includes('.jsonl.gz.new-')) await disk.remove(join(this.folder, name))

@@ -1,11 +1,11 @@
 import type { ServiceChoice } from '@windrose/core'
-import { dayOf, type TimeRange } from '@windrose/history'
+import { type TimeRange, utcDayOf } from '@windrose/history'
 import { type Clock, type Log, TimeSlice } from '@windrose/system'
 import { formatFirst } from '@windrose/text'
-import { addBlock, type Block, type BlockRow, SLOT_MS, slotOf, sumBlocks } from './blocks.ts'
+import { addBlock, type BlockRow, SLOT_MS, slotOf, sumBlocks, type TimeBlock } from './blocks.ts'
 import type { DayFiles } from './day-files.ts'
 import { SETTLED_MS, thinLosses } from './losses.ts'
-import { countedMsOf, DAY_MS, type Row, startOfDay, type Tally } from './tally.ts'
+import { type AvailabilityTally, countedMsOf, DAY_MS, type ServiceDay, startOfDay } from './tally.ts'
 
 /** The rows of a day, by `rowKey`. */
 type Rows = Map<string, BlockRow>
@@ -35,7 +35,7 @@ const OPEN_DAYS_MAX = 7
 const ROWS_MAX = 100_000
 
 /** The rows of all days, from memory and from files. A file is always replaced as a whole, so a repeated write counts nothing twice. */
-export class Days {
+export class AvailabilityDays {
   /** Grows whenever the counting moves to another day, or another day changes. In between, the totals of those days stay the same. */
   moves = 0
   /** The days that have changed, or were found damaged. The index of the days removes them from here. */
@@ -56,7 +56,7 @@ export class Days {
   }
 
   /** Adds counts to the slot that begins at this time, in epoch milliseconds. */
-  add(slot: number, { service, team, tally }: Row): void {
+  add(slot: number, { service, team, tally }: ServiceDay): void {
     const day = startOfDay(slot)
     const from = slot - day
     const to = slot - day + SLOT_MS
@@ -75,7 +75,7 @@ export class Days {
   }
 
   /** Lets `change` edit the tallies with losses, of each row in memory. */
-  editLosses(change: (service: string, tallies: readonly Tally[]) => void): void {
+  editLosses(change: (service: string, tallies: readonly AvailabilityTally[]) => void): void {
     for (const open of this.#open.values()) {
       for (const { service, blocks } of open.rows.values()) {
         if (!blocks.some(hasLosses)) continue
@@ -92,7 +92,7 @@ export class Days {
   async read(
     { from, to, signal }: TimeRange,
     isWanted: ServiceChoice,
-    visit: (rows: readonly Row[], day: number) => unknown,
+    visit: (rows: readonly ServiceDay[], day: number) => unknown,
   ): Promise<Gaps> {
     let failure: Error | undefined
     const fail = (error: Error): readonly never[] => {
@@ -112,7 +112,7 @@ export class Days {
         .filter(({ service }) => isWanted(service))
         .map(({ service, team, blocks }) => ({ service, team, tally: sumBlocks(blocks) }))
       if (saved === 'damaged') {
-        damaged.push(dayOf(day))
+        damaged.push(utcDayOf(day))
         this.changed.add(day)
       }
       // A save may have loaded the file meanwhile.
@@ -130,9 +130,9 @@ export class Days {
     return this.#inTurn(() => this.#saveAll(now))
   }
 
-  /** What `look` finds in the rows of a day. This method and the next three reject if the disk fails. */
-  inspect<Found>(day: number, look: (rows: readonly BlockRow[]) => Found): Promise<Found> {
-    return this.#inTurn(async () => look([...(await this.#rowsOf(day)).values()]))
+  /** What `read` finds in the rows of a day. This method and the next three reject if the disk fails. */
+  inspect<Found>(day: number, read: (rows: readonly BlockRow[]) => Found): Promise<Found> {
+    return this.#inTurn(async () => read([...(await this.#rowsOf(day)).values()]))
   }
 
   /** The file of a day, with the latest counts. Undefined if there is none, or it is damaged. */
@@ -157,7 +157,7 @@ export class Days {
         const own = owned.get(service) ?? []
         const combined = combine(own, other)
         if (combined === undefined) continue
-        for (const row of own) rows.delete(keyOf(row))
+        for (const row of own) rows.delete(rowKey(row))
         for (const row of combined) addRow(rows, row)
         hasChanged = true
       }
@@ -246,21 +246,21 @@ export class Days {
 }
 
 /** A row without times is one block for the whole day. On a day that is still open, it ends where this process has begun. */
-function endBefore(block: Block, openedAt: number): Block {
+function endBefore(block: TimeBlock, openedAt: number): TimeBlock {
   if (block.to - block.from < DAY_MS) return block
   return { ...block, to: Math.min(DAY_MS, Math.max(openedAt, slotOf(countedMsOf(block.tally)) + SLOT_MS)) }
 }
 
-function hasLosses({ tally }: Block): boolean {
+function hasLosses({ tally }: TimeBlock): boolean {
   return tally.losses.length > 0
 }
 
-function keyOf({ service, team }: BlockRow): string {
+function rowKey({ service, team }: BlockRow): string {
   return team === null ? service : `${service} ${team}`
 }
 
 function addRow(rows: Rows, row: BlockRow): void {
-  const known = rows.get(keyOf(row))
+  const known = rows.get(rowKey(row))
   if (known !== undefined) for (const block of row.blocks) addBlock(known.blocks, block)
-  else if (rows.size < ROWS_MAX) rows.set(keyOf(row), row)
+  else if (rows.size < ROWS_MAX) rows.set(rowKey(row), row)
 }

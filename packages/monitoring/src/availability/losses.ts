@@ -1,7 +1,7 @@
 import type { Incident } from '../incidents/incident.ts'
 
 /** A period in which requests of a service failed at one site. Times are in epoch milliseconds. */
-export interface Loss {
+export interface LossPeriod {
   /** Null for answers without an address. */
   readonly site: string | null
   readonly incident: string | null
@@ -58,7 +58,7 @@ export function listSpans(incidents: readonly Incident[], now: number): Readonly
 }
 
 /** Moves the start of a span back to the first of the failures that have led up to it without a long pause. */
-export function reachBack(span: IncidentSpan, losses: readonly Loss[]): IncidentSpan {
+export function reachBack(span: IncidentSpan, losses: readonly LossPeriod[]): IncidentSpan {
   if (!span.mayBeLate) return span
   const earlier = losses.filter(
     ({ site, incident, from, lostMs }) =>
@@ -74,7 +74,7 @@ export function reachBack(span: IncidentSpan, losses: readonly Loss[]): Incident
 }
 
 /** Gives the losses of a service to its incidents, joins those that belong together, and drops those that no report would show. */
-export function settleLosses(losses: readonly Loss[], spans: readonly IncidentSpan[], now: number): Loss[] {
+export function settleLosses(losses: readonly LossPeriod[], spans: readonly IncidentSpan[], now: number): LossPeriod[] {
   const assigned = losses.map((loss) => assign(loss, spans))
   let periods = 0
   let incidents = 0
@@ -87,16 +87,16 @@ export function settleLosses(losses: readonly Loss[], spans: readonly IncidentSp
 }
 
 /** Joins and drops losses that no longer change, as `settleLosses` does. */
-export function thinLosses(losses: readonly Loss[]): Loss[] {
+export function thinLosses(losses: readonly LossPeriod[]): LossPeriod[] {
   return settleLosses(losses, [], Infinity)
 }
 
 /** The incidents and other periods that have lost most, the worst first. */
-export function costliestOf(losses: readonly Loss[]): readonly Loss[] {
+export function costliestOf(losses: readonly LossPeriod[]): readonly LossPeriod[] {
   return thinLosses(losses).filter(({ lostMs }, i) => i < COSTLIEST && lostMs > 0)
 }
 
-function assign(loss: Loss, spans: readonly IncidentSpan[]): Loss {
+function assign(loss: LossPeriod, spans: readonly IncidentSpan[]): LossPeriod {
   if (loss.incident !== null) return loss
   const fitting = spans.filter(
     ({ site, from, to }) =>
@@ -107,8 +107,8 @@ function assign(loss: Loss, spans: readonly IncidentSpan[]): Loss {
   return span === undefined ? loss : { ...loss, site: span.site, incident: span.incident }
 }
 
-function joinLosses(losses: Loss[], now: number): Loss[] {
-  const joined: Loss[] = []
+function joinLosses(losses: LossPeriod[], now: number): LossPeriod[] {
+  const joined: LossPeriod[] = []
   const latest = new Map<string | null, number>()
   for (const loss of losses.sort((a, b) => a.from - b.from)) {
     const key = loss.incident ?? loss.site
@@ -119,12 +119,12 @@ function joinLosses(losses: Loss[], now: number): Loss[] {
   return joined
 }
 
-function continues(earlier: Loss, later: Loss, now: number): boolean {
+function continues(earlier: LossPeriod, later: LossPeriod, now: number): boolean {
   if (later.incident !== null || later.to - earlier.from <= PIECE_MS) return true
   return later.from - earlier.to <= PAUSE_MS && Math.abs(now - later.to) >= UNDECIDED_MS
 }
 
-function join(earlier: Loss, later: Loss): Loss {
+function join(earlier: LossPeriod, later: LossPeriod): LossPeriod {
   const lastResortMs = (earlier.lastResortMs ?? 0) + (later.lastResortMs ?? 0)
   const hasEarlier = earlier.lostMs > 0
   const hasLater = later.lostMs > 0

@@ -27,7 +27,7 @@ const anyBlocks = fc
       ms,
       ms,
       ms,
-      ms.map((one) => one + 1),
+      ms.map((time) => time + 1),
     ),
     sites,
   )
@@ -41,7 +41,7 @@ test('a printed line keeps its blocks, and begins with their sums', async () => 
     fc.property(anyBlocks, (blocks) => {
       const line = formatRow(readBlockRow(lineWith(blocks), DAY), DAY)
       const [, , totals, , , printed] = JSON.parse(line)
-      assert.deepEqual([totals, printed], [blocks[0][2].map((one) => one * blocks.length), blocks])
+      assert.deepEqual([totals, printed], [blocks[0][2].map((time) => time * blocks.length), blocks])
       assert.equal(readRow(line, DAY).tally.lastResortMs, totals[4])
     }),
   )
@@ -73,7 +73,7 @@ test.each([
   ],
   ['33 blocks', Array.from({ length: 33 }, (_, i) => [10 * i, 10 * i + 10])],
 ])('a line with %s is refused', (_, times) => {
-  expect(readBlockRow(lineWith(times.map((one) => [...one, [1, 0, 0, 0], [], []])), DAY)).toBeUndefined()
+  expect(readBlockRow(lineWith(times.map((row) => [...row, [1, 0, 0, 0], [], []])), DAY)).toBeUndefined()
 })
 
 test('a line with any value replaced is refused, or has only numbers that a report can print', async () => {

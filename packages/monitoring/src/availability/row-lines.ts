@@ -1,6 +1,6 @@
-import { BLOCKS_MAX, type Block, type BlockRow, SLOT_MS, sumBlocks } from './blocks.ts'
-import { type Loss, thinLosses } from './losses.ts'
-import { DAY_MS, type Row, type Tally, wholeMs } from './tally.ts'
+import { BLOCKS_MAX, type BlockRow, SLOT_MS, sumBlocks, type TimeBlock } from './blocks.ts'
+import { type LossPeriod, thinLosses } from './losses.ts'
+import { type AvailabilityTally, DAY_MS, type ServiceDay, wholeMs } from './tally.ts'
 
 /*
  * A row is stored as a line of JSON. It has arrays, because a year has hundreds of thousands of lines. A later release may add to the
@@ -35,19 +35,26 @@ export function formatRow({ service, team, blocks }: BlockRow, day: number): str
   return `${line.slice(0, -1)}\t,${JSON.stringify(stored)}]`
 }
 
-function storeTally(tally: Tally, day: number): StoredTally {
+function storeTally(tally: AvailabilityTally, day: number): StoredTally {
   const second = (time: number): number => Math.max(0, Math.round((time - day) / 1000))
   const { measuredMs, lostMs, announcedMs, announcedLostMs } = tally
   return [
     [wholeMs(measuredMs), wholeMs(lostMs), wholeMs(announcedMs), wholeMs(announcedLostMs), ...storeLastResort(tally)],
-    [...tally.sites].map(([site, one]) => [site, wholeMs(one.measuredMs), wholeMs(one.lostMs)]),
-    tally.losses.map((one) => {
-      return [one.site, one.incident, second(one.from), second(one.to), wholeMs(one.lostMs), ...storeLastResort(one)]
+    [...tally.sites].map(([site, measured]) => [site, wholeMs(measured.measuredMs), wholeMs(measured.lostMs)]),
+    tally.losses.map((loss) => {
+      return [
+        loss.site,
+        loss.incident,
+        second(loss.from),
+        second(loss.to),
+        wholeMs(loss.lostMs),
+        ...storeLastResort(loss),
+      ]
     }),
   ]
 }
 
-function storeLastResort({ lastResortMs = 0 }: Pick<Loss, 'lastResortMs'>): LastResort {
+function storeLastResort({ lastResortMs = 0 }: Pick<LossPeriod, 'lastResortMs'>): LastResort {
   return lastResortMs > 0 ? [wholeMs(lastResortMs)] : []
 }
 
@@ -57,7 +64,7 @@ export function serviceOfLine(text: string): string {
 }
 
 /** The sums of a line. Undefined if they are malformed. A report reads a million values, so they are checked without a schema. */
-export function readRow(text: string, day: number): Row | undefined {
+export function readRow(text: string, day: number): ServiceDay | undefined {
   try {
     const tab = text.indexOf('\t')
     const [service, team, totals, sites, losses] = JSON.parse(tab < 0 ? text : `${text.slice(0, tab)}]`) as Line
@@ -71,10 +78,14 @@ export function readRow(text: string, day: number): Row | undefined {
 export function readBlockRow(text: string, day: number): BlockRow | undefined {
   try {
     const [service, team, totals, sites, losses, stored] = JSON.parse(text) as Line
-    const blocks = (stored ?? [[0, DAY_MS / 1000, totals, sites, losses]]).map((one): Block => {
-      return { from: count(one[0]) * 1000, to: count(one[1]) * 1000, tally: readTally(one[2], one[3], one[4], day) }
+    const blocks = (stored ?? [[0, DAY_MS / 1000, totals, sites, losses]]).map((block): TimeBlock => {
+      return {
+        from: count(block[0]) * 1000,
+        to: count(block[1]) * 1000,
+        tally: readTally(block[2], block[3], block[4], day),
+      }
     })
-    const isInOrder = ({ from, to }: Block, i: number): boolean =>
+    const isInOrder = ({ from, to }: TimeBlock, i: number): boolean =>
       from % SLOT_MS === 0 && to % SLOT_MS === 0 && from < to && to <= (blocks[i + 1]?.from ?? DAY_MS)
     if (blocks.length === 0 || blocks.length > BLOCKS_MAX || !blocks.every(isInOrder)) return undefined
     return { service: name(service), team: nameOrNull(team), blocks }
@@ -83,8 +94,8 @@ export function readBlockRow(text: string, day: number): BlockRow | undefined {
   }
 }
 
-function readTally(totals: StoredTotals, sites: StoredSite[], losses: StoredLoss[], day: number): Tally {
-  const tally: Tally = {
+function readTally(totals: StoredTotals, sites: StoredSite[], losses: StoredLoss[], day: number): AvailabilityTally {
+  const tally: AvailabilityTally = {
     measuredMs: count(totals[0]),
     lostMs: count(totals[1]),
     announcedMs: count(totals[2]),

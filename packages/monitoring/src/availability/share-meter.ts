@@ -1,12 +1,12 @@
 import type { ServiceShare, ShareStep } from '../alarm/share/share-step.ts'
-import { addToSite, countedMsOf, newTally, type Tally } from './tally.ts'
+import { type AvailabilityTally, addToSite, countedMsOf, createTally } from './tally.ts'
 
 interface Counter {
   /** Undefined if the service has no results now. */
   share: ServiceShare | undefined
   /** The meter's time up to which the tally is complete. */
   countedMs: number
-  tally: Tally
+  tally: AvailabilityTally
 }
 
 /** Adds up the steps of the alarm. A share holds until it changes, so a step costs nothing for a service that has not changed. */
@@ -18,7 +18,7 @@ export class ShareMeter {
 
   step({ elapsedMs, services, changed }: ShareStep, now: number): void {
     for (const name of this.#counters.size === 0 ? services.keys() : changed) {
-      const counter = this.#counters.get(name) ?? { share: undefined, countedMs: 0, tally: newTally() }
+      const counter = this.#counters.get(name) ?? { share: undefined, countedMs: 0, tally: createTally() }
       this.#count(counter)
       counter.share = services.get(name)
       this.#counters.set(name, counter)
@@ -28,7 +28,7 @@ export class ShareMeter {
   }
 
   /** Hands over what was counted since the last call, for these services or for all. */
-  *take(names: Iterable<string> = this.#counters.keys()): Generator<readonly [string, Tally]> {
+  *take(names: Iterable<string> = this.#counters.keys()): Generator<readonly [string, AvailabilityTally]> {
     for (const name of names) {
       const counter = this.#counters.get(name)
       if (counter === undefined) continue
@@ -36,7 +36,7 @@ export class ShareMeter {
       if (counter.share === undefined) this.#counters.delete(name)
       const { tally } = counter
       if (countedMsOf(tally) === 0) continue
-      counter.tally = newTally()
+      counter.tally = createTally()
       yield [name, tally]
     }
   }
@@ -48,7 +48,12 @@ export class ShareMeter {
   }
 }
 
-function addShare(tally: Tally, { share, lastResort, isAnnounced, sites }: ServiceShare, ms: number, to: number): void {
+function addShare(
+  tally: AvailabilityTally,
+  { share, lastResort, isAnnounced, sites }: ServiceShare,
+  ms: number,
+  to: number,
+): void {
   if (isAnnounced) {
     tally.announcedMs += ms
     tally.announcedLostMs += share * ms

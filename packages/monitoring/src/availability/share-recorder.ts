@@ -2,7 +2,7 @@ import type { Clock } from '@windrose/system'
 import type { ShareStep } from '../alarm/share/share-step.ts'
 import type { Incident } from '../incidents/incident.ts'
 import { SLOT_MS, slotOf } from './blocks.ts'
-import type { Days } from './days.ts'
+import type { AvailabilityDays } from './days.ts'
 import { listSpans, reachBack, settleLosses } from './losses.ts'
 import { RecentMinutes } from './recent-minutes.ts'
 import { ShareMeter } from './share-meter.ts'
@@ -19,7 +19,7 @@ const NONE: ReadonlySet<string> = new Set()
 
 /** Moves the counts from the meter to their minute and their day: at the end of each slot, and before somebody reads them. */
 export class ShareRecorder {
-  readonly days: Days
+  readonly days: AvailabilityDays
   readonly minutes: RecentMinutes = new RecentMinutes()
   /** The start of the slot that is being counted, in epoch milliseconds. All time before it is in `days`. 0 before the first step. */
   slot = 0
@@ -29,7 +29,7 @@ export class ShareRecorder {
   readonly #around: Surroundings
   #hasUnsavedLosses = false
 
-  constructor(days: Days, around: Surroundings) {
+  constructor(days: AvailabilityDays, around: Surroundings) {
     this.days = days
     this.#around = around
   }

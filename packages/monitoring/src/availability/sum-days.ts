@@ -3,9 +3,17 @@ import { formatTime, type ServiceChoice } from '@windrose/core'
 import type { TimeRange } from '@windrose/history'
 import { type Clock, TimeSlice } from '@windrose/system'
 import type { CostedIncident, IncidentCosts } from '../incidents/reports/report-routes.ts'
-import type { Days } from './days.ts'
+import type { AvailabilityDays } from './days.ts'
 import { costliestOf, settleLosses } from './losses.ts'
-import { addTally, DAY_MS, newTally, printMeasured, printTotals, type Tally, toSeconds } from './tally.ts'
+import {
+  type AvailabilityTally,
+  addTally,
+  createTally,
+  DAY_MS,
+  toMeasuredBody,
+  toSeconds,
+  toTotalsBody,
+} from './tally.ts'
 
 /** `from` is the start of a day. `to` is the end of a day, or now. */
 interface Question extends TimeRange {
@@ -25,7 +33,7 @@ const LOSSES_MAX = 100
 
 /** Adds up the days of each service. The lowest availability comes first. */
 export async function sumServices(
-  days: Days,
+  days: AvailabilityDays,
   clock: Pick<Clock, 'monotonicMs' | 'sleep'>,
   { from, to, signal, present, isWanted, team, aliases }: Question,
 ): Promise<Pick<AvailabilityBody, 'services' | 'notes'>> {
@@ -33,13 +41,13 @@ export async function sumServices(
     present
       .values()
       .filter(isWanted)
-      .map((service) => [service, newTally()]),
+      .map((service) => [service, createTally()]),
   )
   const slice = new TimeSlice(clock, signal)
   const { notes } = await days.read({ from, to: to - 1, signal }, isWanted, async (rows, day) => {
     for (const row of rows) {
       if (team !== undefined && row.team !== team) continue
-      const sum = sums.getOrInsertComputed(row.service, () => newTally())
+      const sum = sums.getOrInsertComputed(row.service, () => createTally())
       addTally(sum, row.tally)
       if (sum.losses.length > LOSSES_MAX) sum.losses = settleLosses(sum.losses, [], day + DAY_MS)
       if (slice.isOver) await slice.next()
@@ -48,7 +56,7 @@ export async function sumServices(
   const services: ServiceReport[] = []
   for (const [service, sum] of sums) {
     sum.losses = sum.losses.map((loss) => ({ ...loss, incident: aliases.get(loss.incident ?? '') ?? loss.incident }))
-    services.push({ service, ...(!present.has(service) && { isRemoved: true }), ...printTally(sum, to - from) })
+    services.push({ service, ...(!present.has(service) && { isRemoved: true }), ...toTallyBody(sum, to - from) })
     if (slice.isOver) await slice.next()
   }
   // A service that has had only its last resort has no figure, and is the worst of all.
@@ -58,10 +66,10 @@ export async function sumServices(
   return { services, notes }
 }
 
-function printTally(tally: Tally, spanMs: number): Omit<ServiceReport, 'service'> {
+function toTallyBody(tally: AvailabilityTally, spanMs: number): Omit<ServiceReport, 'service'> {
   return {
-    ...printTotals(tally, spanMs),
-    sites: [...tally.sites.keys()].sort().map((site) => ({ site, ...printMeasured(tally.sites.get(site)!) })),
+    ...toTotalsBody(tally, spanMs),
+    sites: [...tally.sites.keys()].sort().map((site) => ({ site, ...toMeasuredBody(tally.sites.get(site)!) })),
     costliest: costliestOf(tally.losses).map(({ from, to, lostMs, site, incident }) => {
       return { from: formatTime(from), to: formatTime(to), lostSeconds: toSeconds(lostMs), site, incident }
     }),
@@ -69,7 +77,7 @@ function printTally(tally: Tally, spanMs: number): Omit<ServiceReport, 'service'
 }
 
 /** Adds up the losses of one incident. */
-export async function sumIncident(days: Days, incident: CostedIncident): Promise<IncidentCosts> {
+export async function sumIncident(days: AvailabilityDays, incident: CostedIncident): Promise<IncidentCosts> {
   const { ids, services, from, to, signal } = incident
   const sums = new Map<string, { lostMs: number; lastResortMs: number }>()
   // Failures begin before the incident, and cached answers may outlast it.

@@ -1,5 +1,5 @@
 import type { AvailabilityFiguresBody } from '@windrose/api'
-import type { Loss } from './losses.ts'
+import type { LossPeriod } from './losses.ts'
 
 /** The time with data, and the part of it that was lost: the failed share times its duration. Neither includes announced outages. */
 export interface Measured {
@@ -16,17 +16,17 @@ export interface Totals extends Measured {
 }
 
 /** What was counted for one service in some time. */
-export interface Tally extends Totals {
+export interface AvailabilityTally extends Totals {
   /** What each site would have lost without steering. */
   readonly sites: Map<string, Measured>
-  losses: Loss[]
+  losses: LossPeriod[]
 }
 
 /** A day of one service. A service that has changed its team on that day has a row for each team. */
-export interface Row {
+export interface ServiceDay {
   readonly service: string
   readonly team: string | null
-  readonly tally: Tally
+  readonly tally: AvailabilityTally
 }
 
 /** A minute in milliseconds. */
@@ -40,12 +40,12 @@ export function startOfDay(timeMs: number): number {
 }
 
 /** Totals of zero. */
-export function newTotals(): Totals {
+export function createTotals(): Totals {
   return { measuredMs: 0, lostMs: 0, announcedMs: 0, announcedLostMs: 0, lastResortMs: 0 }
 }
 
 /** A tally without any counts. */
-export function newTally(): Tally {
+export function createTally(): AvailabilityTally {
   return { measuredMs: 0, lostMs: 0, announcedMs: 0, announcedLostMs: 0, lastResortMs: 0, sites: new Map(), losses: [] }
 }
 
@@ -65,7 +65,7 @@ export function addTotals(sum: Totals, more: Totals): Totals {
 }
 
 /** Adds a tally to `sum`. */
-export function addTally(sum: Tally, more: Tally): void {
+export function addTally(sum: AvailabilityTally, more: AvailabilityTally): void {
   addTotals(sum, more)
   more.sites.forEach(({ measuredMs, lostMs }, site) => {
     addToSite(sum, site, measuredMs, lostMs)
@@ -74,7 +74,7 @@ export function addTally(sum: Tally, more: Tally): void {
 }
 
 /** Adds measured and lost time to one site of a tally. */
-export function addToSite({ sites }: Tally, site: string, measuredMs: number, lostMs: number): void {
+export function addToSite({ sites }: AvailabilityTally, site: string, measuredMs: number, lostMs: number): void {
   const sum = sites.get(site)
   if (sum === undefined) {
     sites.set(site, { measuredMs, lostMs })
@@ -97,7 +97,7 @@ export function toSeconds(ms: number): number {
 type MeasuredBody = Pick<AvailabilityFiguresBody, 'availability' | 'measuredSeconds' | 'lostSeconds'>
 
 /** Measured time as the API shows it. */
-export function printMeasured({ measuredMs, lostMs }: Measured): MeasuredBody {
+export function toMeasuredBody({ measuredMs, lostMs }: Measured): MeasuredBody {
   return {
     availability: measuredMs === 0 ? null : Math.max(0, 1 - wholeMs(lostMs) / wholeMs(measuredMs)),
     measuredSeconds: toSeconds(measuredMs),
@@ -106,10 +106,10 @@ export function printMeasured({ measuredMs, lostMs }: Measured): MeasuredBody {
 }
 
 /** The figures of the API, for totals that were counted in a time of `spanMs`. */
-export function printTotals(totals: Totals, spanMs: number): AvailabilityFiguresBody {
+export function toTotalsBody(totals: Totals, spanMs: number): AvailabilityFiguresBody {
   const missingMs = spanMs - countedMsOf(totals)
   return {
-    ...printMeasured(totals),
+    ...toMeasuredBody(totals),
     lastResortSeconds: toSeconds(totals.lastResortMs),
     announcedSeconds: toSeconds(totals.announcedMs),
     announcedLostSeconds: toSeconds(totals.announcedLostMs),

@@ -38,7 +38,7 @@ export function watchTokens(server: Server): void {
     const others = fleet.peers.filter(({ kind, isAlive }) => kind === 'server' && isAlive)
     const all = [
       [server.id, own] as const,
-      ...others.map((one) => [`${one.vantage}/${one.name}`, part.of(one.key)] as const),
+      ...others.map((peer) => [`${peer.vantage}/${peer.name}`, part.of(peer.key)] as const),
     ]
     return compareTokens(
       new Map(all.flatMap(([id, body]) => (body === undefined ? [] : [[id, body]]))),

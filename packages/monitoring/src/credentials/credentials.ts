@@ -4,8 +4,8 @@ import {
   type CertificateFile,
   type CertificateScan,
   CertificateWatch,
+  CredentialEnds,
   END_METRICS,
-  EndList,
   filesFor,
   filesOfChecks,
   filesOfStores,
@@ -27,7 +27,7 @@ export type ReadEnds = () => Promise<Pick<SetupBody, 'certificates' | 'otherCert
 export function startCredentials(server: Server): ReadEnds {
   const { host, served, tokens, lifecycle } = server
   const watch = new CertificateWatch(host, server.stores, served.current.compiled.configuration.health.localDir)
-  const ends = new EndList(server.log)
+  const ends = new CredentialEnds(server.log)
   const agents = new AgentEnds()
   let notes: readonly FoundNote[] = []
 
@@ -72,7 +72,7 @@ export function startCredentials(server: Server): ReadEnds {
 
 function listFiles({ served, apiCertificate }: Server): readonly CertificateFile[] {
   const { control, health, notify, heartbeats = [], checks } = served.current.compiled.configuration
-  const receivers = [...notify.filter((one) => one.kind === 'url'), ...heartbeats]
+  const receivers = [...notify.filter((target) => target.kind === 'url'), ...heartbeats]
   return [
     ...filesFor('the control API', [control.tls?.certFile]),
     // The API keeps its old certificate while the new one does not fit the key.

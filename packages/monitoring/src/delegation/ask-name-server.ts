@@ -19,7 +19,7 @@ export interface NameServerState {
 export interface SampleQuestion {
   readonly qname: Name
   readonly qtype: number
-  readonly print: (records: readonly Rr[]) => readonly string[]
+  readonly format: (records: readonly Rr[]) => readonly string[]
 }
 
 /** Asks one name server for all records that are compared. Never rejects. */
@@ -56,7 +56,7 @@ export async function askNameServer(
     tcp: typeof tcp === 'string' ? tcp : undefined,
     serial: typeof udp === 'string' ? undefined : serialOf(udp.answers, apex),
     dnskeys: typeof keys === 'string' ? undefined : keysIn(keys.answers),
-    samples: samples.flatMap((one) => (typeof one === 'string' ? [] : [sample!.print(one.answers)])),
+    samples: samples.flatMap((response) => (typeof response === 'string' ? [] : [sample!.format(response.answers)])),
   }
 }
 

@@ -11,7 +11,7 @@ import {
   readName,
   signatureHead,
 } from '@windrose/dns'
-import { ALGORITHMS, dsRdata, makeZoneKey, printZoneKey } from '@windrose/dnssec'
+import { ALGORITHMS, dsRdata, makeZoneKey, toKeyFileTexts } from '@windrose/dnssec'
 import { compileFirst, startFeatures, withSavedState } from '@windrose/server'
 import { CONFIG, openFixture } from '@windrose/server/testing/server'
 import { TestClock } from '../../../system/src/testing/test-clock.ts'
@@ -65,7 +65,7 @@ function writeKeys(keys, folder = 'keys') {
   rmSync(pathOf(folder), { recursive: true, force: true })
   mkdirSync(pathOf(folder))
   for (const key of keys) {
-    const { publicText, privateText } = printZoneKey(key)
+    const { publicText, privateText } = toKeyFileTexts(key)
     writeFileSync(pathOf(folder, `${key.name}.key`), publicText)
     writeFileSync(pathOf(folder, `${key.name}.private`), privateText, { mode: 0o600 })
   }

@@ -1,14 +1,14 @@
 import { openSavedValue, type SavedValue, type Server } from '@windrose/core'
 import { type Name, readName } from '@windrose/dns'
-import { CHAINS_FILE, type Chain, printChains, readChains } from '@windrose/dnssec'
+import { CHAINS_FILE, readChains, serializeChains, type TrustChain } from '@windrose/dnssec'
 import { entryKeysOf } from '@windrose/snapshot'
 import { trustedUntil } from './check-ds.ts'
 
 /** Remembers the DS records of each parent that name a served key, so that the next start keeps signing with that key. */
-export class Chains {
+export class TrustChains {
   readonly #served: Server['served']
   readonly #file: SavedValue
-  #known: ReadonlyMap<string, Chain>
+  #known: ReadonlyMap<string, TrustChain>
 
   constructor(server: Server) {
     this.#served = server.served
@@ -17,15 +17,15 @@ export class Chains {
   }
 
   /** The DS records that were last seen, if this server has or had a key that they name. */
-  lastDs(apex: string): Chain['ds'] | undefined {
+  lastDs(apex: string): TrustChain['ds'] | undefined {
     return this.#known.get(apex.toLowerCase())?.ds
   }
 
   /** Takes the DS records that a check has found, and the keys that are served now. It forgets all zones but `apexes`. */
-  update(apexes: readonly string[], found?: ReadonlyMap<string, Chain['ds']>): void {
+  update(apexes: readonly string[], found?: ReadonlyMap<string, TrustChain['ds']>): void {
     const { configuration, zones, keys, kept } = this.#served.current.compiled
     const watched = new Set(apexes)
-    const next = new Map<string, Chain>()
+    const next = new Map<string, TrustChain>()
     for (const [i, { apex }] of configuration.zones.entries()) {
       const name = apex.toLowerCase()
       const before = this.#known.get(name)
@@ -38,6 +38,6 @@ export class Chains {
       else if (until > 0) next.set(name, { ds, folder: keys!.folders[i]!, until })
     }
     this.#known = next
-    this.#file.save(printChains(next))
+    this.#file.save(serializeChains(next))
   }
 }

@@ -5,7 +5,7 @@ import type { Cancel, Clock } from '@windrose/system'
 import { recordsAt } from '@windrose/zone'
 import { askNameServer, type NameServerState } from './ask-name-server.ts'
 import { checkDs } from './check-ds.ts'
-import { compareServers } from './compare-servers.ts'
+import { compareNameServers } from './compare-servers.ts'
 import type { DelegatedZone, DelegationFinding } from './delegated-zone.ts'
 import { addressesIn, findParent, resolveHost } from './find-parent.ts'
 import { type Delegation, readDelegation } from './read-delegation.ts'
@@ -46,7 +46,7 @@ export async function checkDelegation(
   const { dns, clock } = options.host
   const { port = 53 } = options
   const { apex, zones, sample } = zone
-  const resolvers = resolversOf(options)
+  const resolvers = createResolvers(options)
   const delegation = answered ?? (await askParent(apex, options))
   const own = recordsAt(zones, apex, Rtype.NS)
   if (delegation.hosts.length === 0) {
@@ -55,7 +55,7 @@ export async function checkDelegation(
   }
   const found: { readonly host: Name; readonly addresses: readonly string[] | string }[] = await Promise.all(
     unite(own.map(hostOf), delegation.hosts).map(async (host) => {
-      const known = [...new Set([...(delegation.glueOf?.(host) ?? []), ...addressesOf(zone, host)])]
+      const known = [...new Set([...(delegation.glueOf?.(host) ?? []), ...servedAddressesOf(zone, host)])]
       if (known.length > 0 || isWithin(host, apex)) return { host, addresses: known }
       return { host, addresses: await resolveHost(host, resolvers).catch((error: Error) => error.message) }
     }),
@@ -77,7 +77,7 @@ export async function checkDelegation(
       ...compareNames(delegation, own, apex),
       ...found.flatMap(({ host, addresses }) => checkAddresses(zone, delegation, host, addresses)),
       ...checkDs(delegation.ds, zone, clock.wallMs() / 1000),
-      ...compareServers(zone, options.sift?.(states) ?? states),
+      ...compareNameServers(zone, options.sift?.(states) ?? states),
     ],
   }
 }
@@ -93,7 +93,7 @@ export async function askParent(
 ): Promise<Delegation> {
   const { host, parent, port = 53 } = options
   if (parent !== undefined) return readDelegation(host.dns, apex, parent)
-  const resolvers = resolversOf(options)
+  const resolvers = createResolvers(options)
   // Resolvers shuffle the names. A parent whose servers differ must not give another result at each check.
   const names = (await findParent(apex, resolvers)).toSorted((a, b) => formatName(a).localeCompare(formatName(b)))
   if (names.length === 0) throw new Error('the parent zone has no name server')
@@ -142,13 +142,13 @@ function askInTurn<Server>(
 const HEAD_START_MS = 1000
 
 /** Makes the resolvers that find the parent of a zone. */
-export function resolversOf({ host, resolvers }: DelegationOptions): Resolvers {
+export function createResolvers({ host, resolvers }: DelegationOptions): Resolvers {
   return new Resolvers(host.dns, resolvers, { timeoutMs: RESOLVER_MS })
 }
 
 /** A name or an address that only the zone has cannot be learnt while the other servers are down. */
 function isDelegated({ hosts, glueOf }: Delegation, apex: Name, { host, address }: NameServerState): boolean {
-  if (!hosts.some((one) => equalNames(one, host))) return false
+  if (!hosts.some((delegated) => equalNames(delegated, host))) return false
   return glueOf === undefined || !isWithin(host, apex) || glueOf(host).includes(address)
 }
 
@@ -190,9 +190,10 @@ function checkAddresses(
       },
     ]
   }
-  if (glueOf === undefined || !isWithin(host, zone.apex) || !hosts.some((one) => equalNames(one, host))) return []
+  if (glueOf === undefined || !isWithin(host, zone.apex) || !hosts.some((delegated) => equalNames(delegated, host)))
+    return []
   const glue = glueOf(host)
-  const own = addressesOf(zone, host)
+  const own = servedAddressesOf(zone, host)
   if (glue.length === 0) {
     const message = `the parent has no address (glue) for ${name}: resolvers cannot find it`
     return [{ level: 'error', message, hint: `add there: ${glueLines(zone, [host]).join('; ')}` }]
@@ -218,7 +219,7 @@ function checkAddresses(
 }
 
 /** The addresses that the served zones have for a host. */
-export function addressesOf({ zones }: DelegatedZone, host: Name): readonly string[] {
+export function servedAddressesOf({ zones }: DelegatedZone, host: Name): readonly string[] {
   return [Rtype.A, Rtype.AAAA].flatMap((rtype) => addressesIn(recordsAt(zones, host, rtype)))
 }
 
@@ -227,7 +228,7 @@ function glueLines(zone: DelegatedZone, hosts: readonly Name[]): readonly string
   return hosts
     .filter((host) => isWithin(host, zone.apex))
     .flatMap((host) =>
-      addressesOf(zone, host).map(
+      servedAddressesOf(zone, host).map(
         (address) => `${formatName(host)} IN ${address.includes(':') ? 'AAAA' : 'A'} ${address}`,
       ),
     )

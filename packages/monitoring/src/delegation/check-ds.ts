@@ -58,6 +58,6 @@ export function breaksChain(ds: readonly Uint8Array[], { apex, zones, signer }: 
 
 /** Epoch seconds at which the last key that a DS record names leaves the zone. 0 if none is named, Infinity if one stays. */
 export function trustedUntil(ds: readonly Uint8Array[], apex: Name, keys: readonly EntryKey[]): number {
-  const named = keys.filter(({ dnskey }) => ds.some((one) => isOfKey(one, apex, dnskey)))
+  const named = keys.filter(({ dnskey }) => ds.some((record) => isOfKey(record, apex, dnskey)))
   return maxOf([0, ...named.map(({ until }) => until)])
 }

@@ -4,7 +4,7 @@ import type { NameServerState } from './ask-name-server.ts'
 import type { DelegatedZone, DelegationFinding } from './delegated-zone.ts'
 
 /** Finds problems of each name server, and differences between them. */
-export function compareServers(
+export function compareNameServers(
   { apex, zones, hasOwnSerials }: DelegatedZone,
   states: readonly NameServerState[],
 ): readonly DelegationFinding[] {

@@ -16,7 +16,7 @@ test('a wrong delegation stays a problem while the parent cannot be asked, until
     if (address === '192.0.2.1') return { ...response, rcode, aa: true }
     return {
       ...response,
-      answers: records.filter((one) => formatName(one.owner) === formatName(qname) && one.rtype === qtype),
+      answers: records.filter((record) => formatName(record.owner) === formatName(qname) && record.rtype === qtype),
     }
   }
   const clock = new TestClock()

@@ -5,15 +5,15 @@ import type { FoundProblem } from '@windrose/fleet'
 import { entryKeysOf, ownDs } from '@windrose/snapshot'
 import type { Cancel } from '@windrose/system'
 import { AnsweredServers } from './answered-servers.ts'
-import { Chains } from './chains.ts'
-import { checkDelegation, type DelegationOptions, resolversOf } from './check-delegation.ts'
+import { TrustChains } from './chains.ts'
+import { checkDelegation, createResolvers, type DelegationOptions } from './check-delegation.ts'
 import { breaksChain, checkDs } from './check-ds.ts'
 import type { DelegatedZone, DelegationFinding } from './delegated-zone.ts'
+import { DelegationStates } from './delegation-states.ts'
 import { isFoundAtParent } from './find-zone.ts'
 import { type KeylessZone, KeylessZones } from './keyless-zones.ts'
 import type { Delegation } from './read-delegation.ts'
-import { readStanding, type Standing } from './read-standing.ts'
-import { Standings } from './standings.ts'
+import { type DelegationState, readDelegationState } from './read-delegation-state.ts'
 
 /**
  * Compares each zone with what its parent has: all of it at the interval `server.check_delegation`, or else only the DS records at
@@ -31,15 +31,18 @@ export function startDelegation(server: Server): void {
   let followed: { readonly schedule: string; readonly keys: string } | undefined
   let known: Findings = new Map()
   const brokenAtStart = findBrokenAtStart(server)
-  const standings = new Standings(server, brokenAtStart)
-  const chains = new Chains(server)
+  const standings = new DelegationStates(server, brokenAtStart)
+  const chains = new TrustChains(server)
   const answered = new AnsweredServers(server)
   const keyless = new KeylessZones(server, refused)
   let lacking: ReadonlyMap<string, KeylessZone> = new Map()
   const reportProblems = (): void => fleet.problems.set('zone_unresolvable', standings.listProblems(refused.current))
   refused.follow(reportProblems)
 
-  function reportStandings(found?: ReadonlyMap<string, Standing>, ds?: ReadonlyMap<string, Delegation['ds']>): void {
+  function reportStandings(
+    found?: ReadonlyMap<string, DelegationState>,
+    ds?: ReadonlyMap<string, Delegation['ds']>,
+  ): void {
     const { zones, server: settings } = served.current.compiled.configuration
     const isOn = (settings.checkDelegationMs ?? settings.checkDsMs) !== undefined
     const apexes = isOn ? zones.map(({ apex }) => apex) : []
@@ -73,7 +76,7 @@ export function startDelegation(server: Server): void {
       const isNew = seen.size > 0 && !zonesOf(server).some(([apex]) => standings.wasDelegated(apex))
       fleet.problems.set(
         'delegation',
-        problems.map((one) => ({ ...one, isSymptom: paged.has(one.about.zones![0]!) || isNew })),
+        problems.map((problem) => ({ ...problem, isSymptom: paged.has(problem.about.zones![0]!) || isNew })),
       )
       checkAfter(isNew && problems.length > 0 ? FIRST_MS : everyMs, everyMs)
     })
@@ -157,7 +160,7 @@ type Findings = ReadonlyMap<string, readonly FoundProblem[]>
 /** What the earlier checks have found. */
 interface Memory {
   readonly known: Findings
-  readonly standings: Standings
+  readonly standings: DelegationStates
   readonly answered: AnsweredServers
 }
 
@@ -169,7 +172,7 @@ async function checkZones(
 ): Promise<{
   readonly findings: Findings
   readonly failures: readonly FoundProblem[]
-  readonly seen: ReadonlyMap<string, Standing>
+  readonly seen: ReadonlyMap<string, DelegationState>
   readonly seenDs: ReadonlyMap<string, Delegation['ds']>
 }> {
   const { host, served } = server
@@ -178,14 +181,14 @@ async function checkZones(
   const isImplied = impliedChecks.delegation
   const found = new Map<string, readonly FoundProblem[]>()
   const failures: FoundProblem[] = []
-  const seen = new Map<string, Standing>()
+  const seen = new Map<string, DelegationState>()
   const seenDs = new Map<string, Delegation['ds']>()
   async function checkZone(apex: string, zone: DelegatedZone): Promise<void> {
     const hasOwnParent = ownDs(zone.zones, zone.apex) !== undefined
     // The whole check would ask a parent that is served here at its public address, which this server may not reach.
     const isWhole = checkDelegationMs !== undefined && !(isImplied && hasOwnParent)
     const isUnproven = isImplied && !standings.wasDelegated(apex)
-    if (isUnproven && !hasOwnParent && !(await isFoundAtParent(zone.apex, resolversOf(options)))) return
+    if (isUnproven && !hasOwnParent && !(await isFoundAtParent(zone.apex, createResolvers(options)))) return
     const sifting: DelegationOptions = { ...options, sift: (states) => answered.sift(apex, states) }
     try {
       const { ds, delegation, standing } = await readParent(apex, zone, options, standings)
@@ -240,11 +243,11 @@ async function readParent(
   apex: string,
   zone: DelegatedZone,
   options: DelegationOptions,
-  standings: Standings,
+  standings: DelegationStates,
 ): Promise<{
   readonly ds: Delegation['ds']
   readonly delegation?: Delegation
-  readonly standing: Standing | undefined
+  readonly standing: DelegationState | undefined
 }> {
   const ds = ownDs(zone.zones, zone.apex)
   if (ds !== undefined) {
@@ -252,7 +255,7 @@ async function readParent(
     if (!isReached) return { ds, standing: undefined }
     return { ds, standing: breaksChain(ds, zone) ? 'broken' : 'sound' }
   }
-  const found = await readStanding(zone, standings.of(apex), options)
+  const found = await readDelegationState(zone, standings.of(apex), options)
   return { ds: found.delegation.ds, ...found }
 }
 

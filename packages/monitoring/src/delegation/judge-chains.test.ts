@@ -1,7 +1,7 @@
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { formatName, formatRdata, queryMessage, Rcode, ROOT, Rtype, readMasterFile, readName } from '@windrose/dns'
-import { ALGORITHMS, dsRdata, makeZoneKey, printZoneKey } from '@windrose/dnssec'
+import { ALGORITHMS, dsRdata, makeZoneKey, toKeyFileTexts } from '@windrose/dnssec'
 import { openApi } from '@windrose/server/testing/control-api'
 import { PatientClock } from '@windrose/server/testing/patient-clock'
 import { CONFIG, openFixture, ZONE } from '@windrose/server/testing/server'
@@ -53,7 +53,7 @@ function writeKeys(...keys) {
   mkdirSync(folder)
   for (const key of keys) {
     const { name } = key
-    const { publicText, privateText } = printZoneKey(key)
+    const { publicText, privateText } = toKeyFileTexts(key)
     writeFileSync(join(folder, `${name}.key`), publicText)
     writeFileSync(join(folder, `${name}.private`), privateText, { mode: 0o600 })
   }
@@ -121,8 +121,8 @@ test.each([
   await finish(start(signed(FLEET)))
   parent = records
   let reply: Awaited<ReturnType<typeof start>> | undefined
-  void start(FLEET).then((one) => {
-    reply = one
+  void start(FLEET).then((started) => {
+    reply = started
   })
   await clock.until(() => reply !== undefined)
   expect([reply.statusCode, reply.json().chains]).toMatchObject([201, [{ outcome }]])
@@ -134,8 +134,8 @@ test.each(['has no address', 'has a name that fails', 'has a name that hangs', '
     await finish(start(signed(FLEET)))
     other = fault
     let reply: Awaited<ReturnType<typeof start>> | undefined
-    void start(FLEET).then((one) => {
-      reply = one
+    void start(FLEET).then((started) => {
+      reply = started
     })
     await clock.until(() => reply !== undefined)
     expect(refusal(reply)).toMatch(NEEDS_OPTION)

@@ -1,7 +1,7 @@
 import { keyTag, type Message, type Name, Rcode, Rtype } from '@windrose/dns'
 import { isOfKey } from '@windrose/dnssec'
 import { recordsAt } from '@windrose/zone'
-import { addressesOf, type DelegationOptions, resolversOf } from './check-delegation.ts'
+import { createResolvers, type DelegationOptions, servedAddressesOf } from './check-delegation.ts'
 import type { DelegatedZone } from './delegated-zone.ts'
 import { hostsIn, resolveHost } from './find-parent.ts'
 import type { Delegation } from './read-delegation.ts'
@@ -23,8 +23,8 @@ export function isSignedElsewhere(
     throw new Error(`${address} lacks the keys`)
   }
   async function askHost(name: Name): Promise<true> {
-    const own = addressesOf(zone, name)
-    const addresses = own.length > 0 ? own : await resolveHost(name, resolversOf(options))
+    const own = servedAddressesOf(zone, name)
+    const addresses = own.length > 0 ? own : await resolveHost(name, createResolvers(options))
     return Promise.any(addresses.slice(0, ASKED_MAX).map(askAddress))
   }
   const hosts = hostsIn(recordsAt(zones, apex, Rtype.NS), apex)

@@ -1,4 +1,4 @@
-import { problemsOf, proveGuarantees } from '@windrose/guarantees'
+import { proofProblems, proveGuarantees } from '@windrose/guarantees'
 import { compileSettings, removeSettings, SITES } from '@windrose/server/testing/guarantees'
 import { createHealthTable, mapHealth, UP, withFullDrain } from '@windrose/steering'
 
@@ -176,7 +176,7 @@ test.each([
     zoneWith({ templates: { '*.apps': 'sorry' } }),
   ],
 ])('what is not proven is a warning: %s', async (...[message, guarantee, web, options, more]) => {
-  const problems = problemsOf([await prove({ service: 'web', ...guarantee }, web, {}, options, more)])
+  const problems = proofProblems([await prove({ service: 'web', ...guarantee }, web, {}, options, more)])
   expect(problems).toMatchObject([{ severity: 'warning', message: expect.stringContaining(message) }])
 })
 

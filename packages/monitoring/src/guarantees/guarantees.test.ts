@@ -84,7 +84,7 @@ async function setLoads(server, pools) {
     site: pool.split('/')[1],
     answers,
   }))
-  const loadAt = (site) => answers.reduce((sum, one) => sum + (one.site === site ? one.answers : 0), 0)
+  const loadAt = (site) => answers.reduce((sum, load) => sum + (load.site === site ? load.answers : 0), 0)
   const { capacity, endpointIndex } = server.fleet
   const sites = capacity.sites(endpointIndex).map((use) => ({ ...use, load: loadAt(use.site) }))
   capacity.measured = () => ({ sites, answers })

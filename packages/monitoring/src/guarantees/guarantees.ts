@@ -82,8 +82,8 @@ class GuaranteeWatch {
 
 /** A guarantee of the platform may cover the services of all teams. Then only the one that breaks it is told. */
 function aboutGuarantee(configuration: Configuration, name: string, breaking: string | undefined): About {
-  const positions = configuration.guarantees?.find((one) => one.name === name)?.services ?? []
+  const positions = configuration.guarantees?.find((guarantee) => guarantee.name === name)?.services ?? []
   const services = positions.map((position) => configuration.services[position]!.name)
-  if (new Set(services.map((one) => teamOfService(configuration, one))).size === 1) return { services }
+  if (new Set(services.map((service) => teamOfService(configuration, service))).size === 1) return { services }
   return breaking === undefined ? THIS_SERVER : { services: [breaking] }
 }

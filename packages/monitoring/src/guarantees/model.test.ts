@@ -28,7 +28,7 @@ function fieldsOf(file, name) {
 
 const OVERRIDE = [
   ...fieldsOf('overrides/src/override.ts', 'Override'),
-  ...fieldsOf('store/src/sets/growing-set.ts', 'Instruction'),
+  ...fieldsOf('store/src/sets/two-phase-set.ts', 'Instruction'),
 ]
 
 test.each([

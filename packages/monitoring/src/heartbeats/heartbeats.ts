@@ -1,7 +1,7 @@
 import type { NotifyTarget, ReceiverUrl } from '@windrose/config'
 import { NoticeRefused, type Server } from '@windrose/core'
 import { type FoundProblem, lacksContact, THIS_SERVER } from '@windrose/fleet'
-import { formatUrl, hasScope } from '../notices/receivers/receivers.ts'
+import { formatReceiverUrl, hasScope } from '../notices/receivers/receivers.ts'
 
 interface Paging {
   /** When the notifier last completed a poll, in milliseconds of LivedClock. */
@@ -26,7 +26,7 @@ export function startHeartbeats(server: Server, notifier: Paging): void {
     } catch (error) {
       // The path of the URL is a secret, and the reply may quote it.
       const reason = error instanceof NoticeRefused ? error.summary : (error as Error).message
-      return [`${formatUrl(target)}: ${reason}`]
+      return [`${formatReceiverUrl(target)}: ${reason}`]
     }
   }
 
@@ -94,9 +94,9 @@ function findProbingFault({ fleet }: Server): string | undefined {
 async function findPagingFault({ fleet, served, host }: Server, notifier: Paging): Promise<string | undefined> {
   if (fleet.clock.now() - notifier.polledAt > POLL_MS) return 'the notifier does not run'
   const { notify } = served.current.compiled.configuration
-  const receivers = notify.every(hasScope) ? notify : notify.filter((one) => !hasScope(one))
-  const faults = await Promise.all(receivers.map((one) => host.checkReceiver(one)))
-  const working = receivers.filter((one, i) => faults[i] === undefined && !notifier.isRetrying(one))
+  const receivers = notify.every(hasScope) ? notify : notify.filter((receiver) => !hasScope(receiver))
+  const faults = await Promise.all(receivers.map((receiver) => host.checkReceiver(receiver)))
+  const working = receivers.filter((receiver, i) => faults[i] === undefined && !notifier.isRetrying(receiver))
   if (working.length === 0) return 'no receiver can be paged'
   const isKnown = working.length === receivers.length || working.some(({ problems }) => problems === 'ticket')
   return isKnown ? undefined : 'a receiver cannot be paged, and no other one gets tickets'

@@ -1,5 +1,5 @@
 import { setImmediate } from 'node:timers/promises'
-import { ClientMoves } from './client-moves.ts'
+import { MovedClientsFinder } from './client-moves.ts'
 
 const NAMES = [...'abcdefg']
 
@@ -18,7 +18,7 @@ function open(takesMs = 100) {
     host: { clock: { monotonicMs: () => now, sleep } },
     lifecycle: { stopping: {} },
   }
-  const moves = new ClientMoves(server, { of }, () => undefined)
+  const moves = new MovedClientsFinder(server, { of }, () => undefined)
   /** Returns the services whose moves are computed for an incident of these. Capitals are over. */
   const follow = async (names) => {
     moves.follow([

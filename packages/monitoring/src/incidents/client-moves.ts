@@ -1,12 +1,12 @@
 import type { Server } from '@windrose/core'
 import { type ClientShares, isComputed } from '@windrose/history'
 import type { Incident } from './incident.ts'
-import type { ServiceMoves } from './step-incidents.ts'
+import type { ComputedMoves } from './step-incidents.ts'
 
 /** Computes where the clients of failed services go. That takes another thread up to half a second for each kind of service. */
-export class ClientMoves {
+export class MovedClientsFinder {
   /** By service. */
-  readonly known: Map<string, ServiceMoves> = new Map()
+  readonly known: Map<string, ComputedMoves> = new Map()
   readonly #server: Pick<Server, 'fleet' | 'host' | 'lifecycle'>
   readonly #shares: Pick<ClientShares, 'of'>
   readonly #onComputed: () => void
@@ -69,8 +69,8 @@ export class ClientMoves {
     const shares = await this.#shares.of(asked).catch(() => undefined)
     if (shares === undefined || !isComputed(shares)) return
     const wanted = new Set(names.filter((name) => this.#computed.has(name)))
-    for (const one of shares.services ?? [shares])
-      if (wanted.has(one.service)) this.known.set(one.service, { ...one, at })
+    for (const computed of shares.services ?? [shares])
+      if (wanted.has(computed.service)) this.known.set(computed.service, { ...computed, at })
   }
 }
 

@@ -17,13 +17,17 @@ export function followDestinations(known: readonly Destinations[], present: Dest
     if (present.from - last.from < TOGETHER_MS) return replaceLast(known, { ...present, from: last.from })
   }
   const earlier = endDestinations(known, present.from)
-  const shortest = earlier.length < PERIODS_MAX ? undefined : earlier.toSorted((a, b) => lengthOf(a) - lengthOf(b))[0]
-  return [...earlier.filter((one) => one !== shortest), { ...present, from: Math.max(present.from, last?.to ?? 0) }]
+  const shortest =
+    earlier.length < PERIODS_MAX ? undefined : earlier.toSorted((a, b) => destinationsMs(a) - destinationsMs(b))[0]
+  return [
+    ...earlier.filter((period) => period !== shortest),
+    { ...present, from: Math.max(present.from, last?.to ?? 0) },
+  ]
 }
 
 /** Ends the periods at a time. */
 export function endDestinations(known: readonly Destinations[], at: number): readonly Destinations[] {
-  return known.flatMap((one) => (one.from > at ? [] : { ...one, to: Math.min(at, one.to ?? at) }))
+  return known.flatMap((period) => (period.from > at ? [] : { ...period, to: Math.min(at, period.to ?? at) }))
 }
 
 /** Adds the part of a period that follows the known ones. It must not begin before the last of them. */
@@ -35,12 +39,12 @@ export function appendDestinations(known: readonly Destinations[], next: Destina
 }
 
 /** The length of a period in milliseconds. One that lasts is longer than all others. */
-export function lengthOf({ from, to = Number.MAX_SAFE_INTEGER }: Destinations): number {
+export function destinationsMs({ from, to = Number.MAX_SAFE_INTEGER }: Destinations): number {
   return to - from
 }
 
 /** A period as the control API shows it. */
-export function printDestinations({ from, to, ...shares }: Destinations): DestinationsBody {
+export function toDestinationsBody({ from, to, ...shares }: Destinations): DestinationsBody {
   return { from: formatTime(from), to: formatTimeOrNull(to), ...shares }
 }
 
@@ -52,12 +56,12 @@ function replaceLast(known: readonly Destinations[], present: Destinations): rea
     : [...known.slice(0, -1), present]
 }
 
-function areAlike(one: Destinations, other: Destinations): boolean {
+function areAlike(a: Destinations, b: Destinations): boolean {
   return (
-    one.moved.length === other.moved.length &&
-    one.moved.every(({ to, share, isDown }) => {
-      const same = other.moved.find((move) => move.to === to && move.isDown === isDown)
-      return same !== undefined && (one.by !== other.by || Math.abs(same.share - share) < DRIFT)
+    a.moved.length === b.moved.length &&
+    a.moved.every(({ to, share, isDown }) => {
+      const same = b.moved.find((move) => move.to === to && move.isDown === isDown)
+      return same !== undefined && (a.by !== b.by || Math.abs(same.share - share) < DRIFT)
     })
   )
 }

@@ -2,7 +2,7 @@ import { connectedClientsIn, statusHeadline } from '@windrose/messages'
 import { openApi } from '@windrose/server/testing/control-api'
 import { ProbingFleet } from '@windrose/server/testing/probing-fleet'
 import { CONFIG } from '@windrose/server/testing/server'
-import { formatOf } from '../notices/formats/formats.ts'
+import { receiverFormatOf } from '../notices/formats/formats.ts'
 
 const FRA = ['192.0.2.1', '2001:db8::1']
 const IAD = ['192.0.2.2']
@@ -49,7 +49,8 @@ const page = () => notices.find(({ kind }) => kind === 'site_down')
 test('the status and the page in every format say that connected clients stay at a site that responds with errors', async () => {
   await fail(FRA, BAD_GATEWAY)
   expect(connectedClientsIn(await status())).toBe(WARNING)
-  const print = (format) => formatOf({ format }).print(page(), { target: {}, attempts: [], tickets: [], ourTime: 0 })
+  const print = (format) =>
+    receiverFormatOf({ format }).compose(page(), { target: {}, attempts: [], tickets: [], ourTime: 0 })
   for (const format of ['json', 'slack', 'teams', 'alertmanager'])
     expect(JSON.stringify(print(format))).toContain(WARNING)
   expect(print('pagerduty')[0].payload.summary).toContain(WARNING)

@@ -49,7 +49,7 @@ export function findErrorSites(fleet: Fleet, open: readonly Incident[], isChosen
 function leftPools({ endpointIndex }: Fleet, { site, services }: Incident, isChosen: ServiceChoice): readonly Pool[] {
   const left = new Set(
     services.flatMap(({ service, outages = [] }) =>
-      outages.some((one) => isOngoing(one) && one.leftAt !== undefined && !one.isIdle) ? service : [],
+      outages.some((outage) => isOngoing(outage) && outage.leftAt !== undefined && !outage.isIdle) ? service : [],
     ),
   )
   return endpointIndex.configuration.services

@@ -5,7 +5,7 @@ import type { Incident } from './incident.ts'
 import { endpointsAt } from './inputs/avoided-pools.ts'
 
 /** The present evidence for an open incident. */
-export interface Evidence {
+export interface IncidentEvidence {
   /** The places that see the failure, if they are half of the known places or fewer; otherwise empty. */
   readonly seenFrom: readonly string[]
   /** Whether another place sees the same endpoint up. */
@@ -13,9 +13,9 @@ export interface Evidence {
 }
 
 /** Returns the best evidence; undefined if no place sees an endpoint of the incident down now, as when it flaps or is unknown. */
-export function findEvidence(fleet: Fleet, incident: Incident): Evidence | undefined {
+export function findEvidence(fleet: Fleet, incident: Incident): IncidentEvidence | undefined {
   const { endpointIndex, votes, verdicts } = fleet
-  const down = endpointsOf(fleet, incident).filter(({ id }) => verdicts.memoryOf(id).verdict === TargetState.down)
+  const down = incidentEndpoints(fleet, incident).filter(({ id }) => verdicts.memoryOf(id).verdict === TargetState.down)
   // A verdict outlasts its votes: after a start or a cut, or when its only witness is lost. Pushes are no votes, and neither
   // is the report of a source.
   const isUnfounded = ({ index }: { index: number }): boolean => {
@@ -26,7 +26,7 @@ export function findEvidence(fleet: Fleet, incident: Incident): Evidence | undef
   }
   if (down.every(isUnfounded)) return undefined
   const places = [...votes.vantages]
-  let best: Evidence = { seenFrom: [], isDisputed: false }
+  let best: IncidentEvidence = { seenFrom: [], isDisputed: false }
   for (const position of down.flatMap(({ index }) => endpointIndex.endpoints[index]!.counting)) {
     if (votes.global[position] !== TargetState.down) continue
     const seenFrom = places.flatMap(([place, states]) => (states[position] === TargetState.down ? [place] : [])).sort()
@@ -38,7 +38,7 @@ export function findEvidence(fleet: Fleet, incident: Incident): Evidence | undef
 }
 
 /** The endpoints of the pools that an incident is about. */
-export function endpointsOf({ endpointIndex }: Fleet, { site, services }: Incident): readonly Endpoint[] {
+export function incidentEndpoints({ endpointIndex }: Fleet, { site, services }: Incident): readonly Endpoint[] {
   const hurt = new Set(services.map(({ service }) => service))
   return endpointIndex.configuration.services.flatMap(
     (service) => (hurt.has(service.name) && endpointsAt(service, site)) || [],

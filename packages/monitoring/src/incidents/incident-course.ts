@@ -2,10 +2,10 @@ import type { IncidentBody } from '@windrose/api'
 import { formatTime } from '@windrose/core'
 import { movedShare } from '@windrose/messages'
 import { maxOf } from '@windrose/system'
-import { lengthOf, printDestinations } from './destinations.ts'
-import { type HurtService, type Incident, printIncident } from './incident.ts'
+import { destinationsMs, toDestinationsBody } from './destinations.ts'
+import { type HurtService, type Incident, toIncidentBody } from './incident.ts'
 import { groupOverlapping } from './overlapping.ts'
-import { type Period, wasCached } from './periods.ts'
+import { type IncidentPeriod, wasCached } from './periods.ts'
 
 /** In epoch milliseconds. The end is infinite while nobody knows it. */
 type Span = readonly [from: number, to: number]
@@ -14,14 +14,14 @@ type Span = readonly [from: number, to: number]
 const SPANS_MAX = 50
 
 /** An incident with its course over all its services. Now, the Timeline and the headlines take their times from that. */
-export function printWithCourse(incident: Incident): IncidentBody {
-  return { ...printIncident(incident), ...printCourse(incident) }
+export function toIncidentBodyWithCourse(incident: Incident): IncidentBody {
+  return { ...toIncidentBody(incident), ...toCourseBody(incident) }
 }
 
-function printCourse({ services, servers, downAt }: Incident): Pick<IncidentBody, 'outages' | 'errors' | 'rerouted'> {
+function toCourseBody({ services, servers, downAt }: Incident): Pick<IncidentBody, 'outages' | 'errors' | 'rerouted'> {
   if (services.every(({ outages }) => outages === undefined)) return {}
   const changedAt = maxOf(servers.flatMap(({ answersChangedAt }) => answersChangedAt ?? []))
-  const print = (spans: readonly Span[]): NonNullable<IncidentBody['errors']> =>
+  const toSpanBodies = (spans: readonly Span[]): NonNullable<IncidentBody['errors']> =>
     groupOverlapping(spans, (span) => span)
       .map((group): Span => [group[0]![0], maxOf(group.map(([, to]) => to))])
       // A team sees an incident from the last failure of its own services.
@@ -30,26 +30,31 @@ function printCourse({ services, servers, downAt }: Incident): Pick<IncidentBody
       .map(([from, to]) => ({ from: formatTime(from), to: to === Infinity ? null : formatTime(to) }))
   const largest = findLargestMove(services)
   return {
-    outages: print(services.flatMap(({ outages = [] }) => outages.map((one): Span => [one.seenAt, endOf(one)]))),
-    errors: print(services.flatMap((one) => listErrors(one, changedAt))),
-    ...(largest && { rerouted: { service: largest.service, periods: largest.destinations!.map(printDestinations) } }),
+    outages: toSpanBodies(
+      services.flatMap(({ outages = [] }) => outages.map((outage): Span => [outage.seenAt, endOf(outage)])),
+    ),
+    errors: toSpanBodies(services.flatMap((hurt) => listErrors(hurt, changedAt))),
+    ...(largest && { rerouted: { service: largest.service, periods: largest.destinations!.map(toDestinationsBody) } }),
   }
 }
 
 /** New connections fail while caches have a pool that is down. `changedAt` is when the last server changed its answers. */
 function listErrors({ outages = [], unserved = [] }: HurtService, changedAt: number): readonly Span[] {
-  const cached = outages.filter(wasCached).map((one): Span => {
-    const leftAt = Math.max(one.leftAt ?? one.seenAt, changedAt)
-    return [one.began.latest!, Math.min(endOf(one), leftAt + one.ttlMs)]
+  const cached = outages.filter(wasCached).map((outage): Span => {
+    const leftAt = Math.max(outage.leftAt ?? outage.seenAt, changedAt)
+    return [outage.began.latest!, Math.min(endOf(outage), leftAt + outage.ttlMs)]
   })
-  const stranded = unserved.map((one): Span => {
-    const outage = outages.findLast(({ seenAt }) => seenAt <= endOf(one))
-    return [one.began.latest!, Math.max(endOf(one), Math.min(one.cachedUntil ?? 0, outage ? endOf(outage) : 0))]
+  const stranded = unserved.map((period): Span => {
+    const outage = outages.findLast(({ seenAt }) => seenAt <= endOf(period))
+    return [
+      period.began.latest!,
+      Math.max(endOf(period), Math.min(period.cachedUntil ?? 0, outage ? endOf(outage) : 0)),
+    ]
   })
   return [...cached, ...stranded]
 }
 
-function endOf({ ended }: Period): number {
+function endOf({ ended }: IncidentPeriod): number {
   return ended?.latest ?? Infinity
 }
 
@@ -57,7 +62,7 @@ function endOf({ ended }: Period): number {
 function findLargestMove(services: readonly HurtService[]): HurtService | undefined {
   const moves = services.flatMap((service) => {
     const periods = service.destinations?.filter(({ moved }) => moved.length > 0) ?? []
-    const [longest] = periods.sort((a, b) => lengthOf(b) - lengthOf(a))
+    const [longest] = periods.sort((a, b) => destinationsMs(b) - destinationsMs(a))
     if (longest === undefined) return []
     const share = movedShare(longest.moved)
     return { service, share, queries: longest.by === 'queries' ? longest.units * share : 0 }

@@ -1,10 +1,10 @@
 import type { Server } from '@windrose/core'
 import type { ClientShares } from '@windrose/history'
-import { incidentText } from '@windrose/messages'
+import { formatIncident } from '@windrose/messages'
 import { TimeShare } from '@windrose/system'
 import type { Logger } from 'pino'
-import { ClientMoves } from './client-moves.ts'
-import { type Incident, printIncident } from './incident.ts'
+import { MovedClientsFinder } from './client-moves.ts'
+import { type Incident, toIncidentBody } from './incident.ts'
 import { IncidentInputsReader } from './inputs/incident-inputs.ts'
 import { stepIncidents } from './step-incidents.ts'
 
@@ -13,7 +13,7 @@ export class IncidentTracker {
   readonly #server: Server
   readonly #inputs: IncidentInputsReader
   readonly #findMissedEnd: (incident: Incident) => number | undefined
-  readonly #moves: ClientMoves
+  readonly #moves: MovedClientsFinder
   readonly #followers: ((all: readonly Incident[]) => void)[] = []
   #all: readonly Incident[] = []
   #changes = 0
@@ -25,7 +25,7 @@ export class IncidentTracker {
     this.#server = server
     this.#inputs = new IncidentInputsReader(server.fleet, server.id)
     this.#soon = new TimeShare(server.host.clock, THREAD_SHARE, () => this.#inputs.hasNews && this.poll())
-    this.#moves = new ClientMoves(server, clientShares, () => this.poll())
+    this.#moves = new MovedClientsFinder(server, clientShares, () => this.poll())
   }
 
   get all(): readonly Incident[] {
@@ -94,7 +94,7 @@ const THREAD_SHARE = 0.05
 
 function logIncident(log: Logger, incident: Incident, event: string): void {
   const fields = { incident: incident.id, site: incident.site }
-  const text = incidentText(printIncident(incident))
+  const text = formatIncident(toIncidentBody(incident))
   if (incident.upAt === undefined) log.warn({ event, ...fields }, text)
   else log.info({ event: 'incident_ended', ...fields }, text)
 }

@@ -1,5 +1,5 @@
 import { at, recordAt } from '../testing/incident-records.ts'
-import { printIncident } from './incident.ts'
+import { toIncidentBody } from './incident.ts'
 
 const time = (seconds) => new Date(at(seconds)).toISOString()
 
@@ -17,7 +17,7 @@ test('a printed incident has its times as text, and null for those that have not
       { service: 'db', partialUntil: at(80), moved: [] },
     ],
   })
-  expect(printIncident(incident)).toEqual({
+  expect(toIncidentBody(incident)).toEqual({
     id: 'fra-4',
     site: 'fra',
     reason: 'timeout',

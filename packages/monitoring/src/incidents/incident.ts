@@ -45,9 +45,9 @@ export interface HurtService extends Periods {
   /** The same while the incident lasts for other services. */
   readonly overAs?: EndWithoutRecovery
   /** The sites that the clients of this site get instead; undefined until they are computed. */
-  readonly moved: readonly MovedClients[] | undefined
+  readonly moved: readonly MovedClientShare[] | undefined
   /** The same, weighted by use; `moved` counts networks. Absent until it is computed. */
-  readonly weighted?: { readonly by: ClientWeight; readonly units: number; readonly moved: readonly MovedClients[] }
+  readonly weighted?: { readonly by: ClientWeight; readonly units: number; readonly moved: readonly MovedClientShare[] }
   /** The same for each period, oldest first. A stored record may lack it. */
   readonly destinations?: readonly Destinations[]
 }
@@ -59,7 +59,7 @@ export type EndWithoutRecovery = NonNullable<IncidentBody['services'][number]['e
 export type ClientWeight = 'queries' | 'population' | 'networks'
 
 /** The share of a service's clients that has gone to one site. */
-export interface MovedClients {
+export interface MovedClientShare {
   /** Null for clients that get no address. */
   readonly to: string | null
   /** The share of all clients of the service. */
@@ -82,12 +82,12 @@ export interface FullSite {
 }
 
 /** An incident as notices and the log show it. The control API adds its course: see `toIncidentBodyWithCourse`. */
-export function printIncident(whole: Incident): IncidentBody {
+export function toIncidentBody(whole: Incident): IncidentBody {
   const { worseAt: _worse, resumedAt: _resumed, watchingSince: _since, awaitsReason: _awaits, ...incident } = whole
   return {
     ...incident,
     services: incident.services.map((hurt) => ({
-      ...printService(hurt),
+      ...toHurtServiceBody(hurt),
       ...(incident.upAt === undefined && onlyFlaps(hurt) && { isFlapping: true as const }),
     })),
     firstFailureAt: formatTime(incident.firstFailureAt),
@@ -108,7 +108,7 @@ function onlyFlaps({ now, outages, unserved = [] }: HurtService): boolean {
   return now !== 'over' && outages !== undefined && !outages.some(isOngoing) && !unserved.some(isOngoing)
 }
 
-function printService(hurt: HurtService): IncidentBody['services'][number] {
+function toHurtServiceBody(hurt: HurtService): IncidentBody['services'][number] {
   const {
     moved = null,
     joinedAt,

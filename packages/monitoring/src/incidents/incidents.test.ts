@@ -11,7 +11,7 @@ import { CONFIG, openFixture, type ServerFixture } from '@windrose/server/testin
 import { Verdict } from '@windrose/steering'
 import { SharedMemory } from '../../../store/src/testing/memory-store.ts'
 import { TestClock } from '../../../system/src/testing/test-clock.ts'
-import { Archive } from './records/archive.ts'
+import { IncidentArchive } from './records/archive.ts'
 
 let clock: TestClock
 beforeEach(() => {
@@ -48,11 +48,11 @@ test('a site that goes down is in the status with where its clients go, and stay
   const api = await openApi(server)
   closing.push(() => api.close())
   const report = async (address: string, verdict: Verdict): Promise<void> => {
-    for (const one of [server, other]) await one.report(address, verdict)
-    for (const one of [server, other, server]) await one.fleet.beat()
+    for (const fixture of [server, other]) await fixture.report(address, verdict)
+    for (const fixture of [server, other, server]) await fixture.fleet.beat()
     await clock.advance(2000)
   }
-  const incident = async (isThere: (one: IncidentBody) => boolean): Promise<IncidentBody> => {
+  const incident = async (isThere: (body: IncidentBody) => boolean): Promise<IncidentBody> => {
     for (;;) {
       const { incidents } = (await api.get('/api/v1/incidents')).json() as IncidentsBody
       const found = incidents.find(isThere)
@@ -221,7 +221,7 @@ test('a restart during an incident does not add the services that joined it agai
 test('a server that starts goes on with its incidents, and begins new ones, before it has read the whole archive', async () => {
   const server = await loseTwoServices(0)
   const [{ id }] = server.incidents.open
-  const load = jest.spyOn(Archive.prototype, 'load').mockReturnValue(new Promise(() => undefined))
+  const load = jest.spyOn(IncidentArchive.prototype, 'load').mockReturnValue(new Promise(() => undefined))
   const { incidents, fleet } = await restart(server, 1000)
   while (load.mock.calls.length === 0) await setImmediate()
   expect(incidents.open).toMatchObject([{ id }])

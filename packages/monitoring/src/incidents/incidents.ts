@@ -2,7 +2,7 @@ import type { Server } from '@windrose/core'
 import type { ClientShares, History } from '@windrose/history'
 import { BEAT_MS, Value } from '@windrose/system'
 import { IncidentTracker } from './incident-tracker.ts'
-import { Archive } from './records/archive.ts'
+import { IncidentArchive } from './records/archive.ts'
 import { IncidentRecorder } from './records/incident-recorder.ts'
 import { RecordExchange } from './records/record-exchange.ts'
 import { type AliasLister, addReportRoutes, type CostReader, listAliases } from './reports/report-routes.ts'
@@ -22,7 +22,7 @@ export function startIncidents(
   readonly costs: Value<CostReader | undefined>
 } {
   const { host, lifecycle, fleet } = server
-  const archive = new Archive(server)
+  const archive = new IncidentArchive(server)
   const exchange = new RecordExchange(fleet, archive)
   const recorder = new IncidentRecorder(server, archive, history)
   const incidents = new IncidentTracker(server, clientShares, recorder.findMissedEnd)

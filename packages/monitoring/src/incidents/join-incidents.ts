@@ -3,14 +3,14 @@ import type { HurtService, Incident } from './incident.ts'
 
 /** Makes one incident of two at the same site. It has the id and the beginning of the earlier, and the present state of the later. */
 export function joinIncidents(earlier: Incident, later: Incident): Incident {
-  const services = new Map(earlier.services.map((one) => [one.service, carryOver(one, earlier, later)]))
-  for (const one of later.services) {
-    const { outages = [], unserved = [], destinations = [] } = services.get(one.service) ?? {}
-    services.set(one.service, {
-      ...one,
-      outages: [...outages, ...(one.outages ?? [])],
-      unserved: [...unserved, ...(one.unserved ?? [])],
-      destinations: [...endDestinations(destinations, later.downAt), ...(one.destinations ?? [])],
+  const services = new Map(earlier.services.map((hurt) => [hurt.service, carryOver(hurt, earlier, later)]))
+  for (const hurt of later.services) {
+    const { outages = [], unserved = [], destinations = [] } = services.get(hurt.service) ?? {}
+    services.set(hurt.service, {
+      ...hurt,
+      outages: [...outages, ...(hurt.outages ?? [])],
+      unserved: [...unserved, ...(hurt.unserved ?? [])],
+      destinations: [...endDestinations(destinations, later.downAt), ...(hurt.destinations ?? [])],
     })
   }
   return {

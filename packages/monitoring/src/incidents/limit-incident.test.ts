@@ -1,4 +1,4 @@
-import { limitTo } from './limit-incident.ts'
+import { limitIncident } from './limit-incident.ts'
 
 const outage = (seenAt, endedAt?) => ({
   seenAt,
@@ -8,7 +8,12 @@ const outage = (seenAt, endedAt?) => ({
 })
 const WEB = { service: 'web', outages: [outage(5)] }
 const seenByShop = (services, upAt?) =>
-  limitTo((service) => service.startsWith('shop'), { downAt: 5, reason: 'of web', upAt, services: [WEB, ...services] })
+  limitIncident((service) => service.startsWith('shop'), {
+    downAt: 5,
+    reason: 'of web',
+    upAt,
+    services: [WEB, ...services],
+  })
 
 test('an incident without an outage of the chosen services is none of theirs', () => {
   expect([seenByShop([]), seenByShop([{ service: 'shop' }])]).toEqual([undefined, undefined])
@@ -43,5 +48,5 @@ test('a limited incident ends when its own services are over, and says how', () 
 test('a limited incident is the same object until the incident changes', () => {
   const incident = { services: [WEB] }
   const all = () => true
-  expect(limitTo(all, incident)).toBe(limitTo(all, incident))
+  expect(limitIncident(all, incident)).toBe(limitIncident(all, incident))
 })

@@ -4,7 +4,7 @@ import type { Incident } from './incident.ts'
 import { groupOverlapping } from './overlapping.ts'
 
 /** An incident as a receiver or a team sees it that is limited to some services: it ends when these have recovered. */
-export function limitTo(isChosen: ServiceChoice, incident: Incident): Incident | undefined {
+export function limitIncident(isChosen: ServiceChoice, incident: Incident): Incident | undefined {
   const known = LIMITED.getOrInsertComputed(incident, () => new WeakMap())
   return known.getOrInsertComputed(isChosen, () => limit(isChosen, incident))
 }
@@ -15,7 +15,7 @@ function limit(isChosen: ServiceChoice, incident: Incident): Incident | undefine
   const matching = incident.services.filter(({ service }) => isChosen(service))
   // The incident of a site may last through several outages of these services.
   const outages = groupOverlapping(
-    matching.flatMap((one) => one.outages ?? []),
+    matching.flatMap((hurt) => hurt.outages ?? []),
     ({ seenAt, ended }) => [seenAt, ended?.latest ?? Number.POSITIVE_INFINITY],
   ).at(-1)
   if (outages === undefined) return undefined
@@ -25,6 +25,6 @@ function limit(isChosen: ServiceChoice, incident: Incident): Incident | undefine
   )
   const own = { ...incident, services, reason: first.reason, firstFailureAt: first.began.latest!, downAt: first.seenAt }
   if (incident.upAt !== undefined || services.some(({ now }) => now !== 'over')) return own
-  const ended = services.map(({ now: _, overAs, ...one }) => ({ ...one, ...(overAs && { endedAs: overAs }) }))
-  return { ...own, services: ended, upAt: maxOf(outages.map((one) => one.ended?.latest ?? one.seenAt)) }
+  const ended = services.map(({ now: _, overAs, ...hurt }) => ({ ...hurt, ...(overAs && { endedAs: overAs }) }))
+  return { ...own, services: ended, upAt: maxOf(outages.map((outage) => outage.ended?.latest ?? outage.seenAt)) }
 }

@@ -6,7 +6,7 @@ export function groupOverlapping<Item>(
   const groups: Item[][] = []
   let until = Number.NEGATIVE_INFINITY
   for (const { item, span } of items
-    .map((one) => ({ item: one, span: spanOf(one) }))
+    .map((member) => ({ item: member, span: spanOf(member) }))
     .sort((a, b) => a.span[0] - b.span[0])) {
     if (span[0] > until) groups.push([])
     groups.at(-1)!.push(item)

@@ -9,7 +9,7 @@ export interface Bounds {
 }
 
 /** The time for which something has failed in an incident. */
-export interface Period {
+export interface IncidentPeriod {
   /** The time of the verdict. */
   readonly seenAt: number
   readonly began: Bounds
@@ -27,7 +27,7 @@ export interface Cause {
 }
 
 /** One failure of a pool. */
-export interface Outage extends Period, Cause {
+export interface PoolOutage extends IncidentPeriod, Cause {
   /** Whether the pool has always had endpoints up, but too few. */
   readonly isPartial: boolean
   /** Whether it has no endpoint up now. */
@@ -44,7 +44,7 @@ export interface Outage extends Period, Cause {
 }
 
 /** The clients that have no healthy address at any site. */
-export interface UnservedClients {
+export interface UnservedPeriodClients {
   /** As in the problem: `web over IPv6 in country:DE`. */
   readonly clients: string
   /** One key for each fence and family. They stay the same when `clients` grows or shrinks. */
@@ -58,8 +58,8 @@ export interface UnservedClients {
 /** The periods in which one service has failed in an incident. */
 export interface Periods {
   /** Oldest first. A stored record may have neither list: its periods are then unknown. */
-  readonly outages?: readonly Outage[]
-  readonly unserved?: readonly (Period & UnservedClients)[]
+  readonly outages?: readonly PoolOutage[]
+  readonly unserved?: readonly (IncidentPeriod & UnservedPeriodClients)[]
   readonly periodsLeftOut?: number
 }
 
@@ -77,7 +77,7 @@ export interface PoolHarm {
   readonly usualReach: number
   /** Whether some of its endpoints are down or unreliable. Otherwise they were removed, and `usualReach` cannot tell who got them. */
   readonly hasDead: boolean
-  readonly unserved: readonly (UnservedClients & { readonly began: Bounds })[]
+  readonly unserved: readonly (UnservedPeriodClients & { readonly began: Bounds })[]
   /** Whether an operator keeps all clients off the pool, or has announced the outage. That starts no incident or outage, and ends none. */
   readonly isKeptOut: boolean
   /** For how long caches may still have the site, in milliseconds. It is 0 only if none had it when it failed. */
@@ -105,33 +105,38 @@ export function followPeriods(known: Periods, inputs: PeriodInputs): Required<Pe
 
 /** Cuts the periods at a time by which all had ended, although this server has not seen that. */
 export function endUnseen({ outages = [], unserved = [] }: Periods, latest: number): Periods {
-  const cut = <One extends Period>(periods: readonly One[]): readonly One[] =>
+  const cut = <One extends IncidentPeriod>(periods: readonly One[]): readonly One[] =>
     periods
       .filter(({ seenAt }) => seenAt < latest)
-      .map((one) => ((one.ended?.latest ?? latest) < latest ? one : end(one, { earliest: null, latest })))
+      .map((period) => ((period.ended?.latest ?? latest) < latest ? period : end(period, { earliest: null, latest })))
   return { outages: cut(outages), unserved: cut(unserved) }
 }
 
 /** Notes that the ongoing periods have lasted until a time. A score shows the repair of an unreliable pool only minutes later. */
 export function markLasted({ outages, unserved }: Periods, lastedUntil: number): Periods {
-  const mark = <One extends Period & Pick<Outage, 'isUnreliable'>>(one: One): One =>
-    isOngoing(one) && !one.isUnreliable && lastedUntil > (one.lastedUntil ?? one.seenAt) ? { ...one, lastedUntil } : one
+  const mark = <One extends IncidentPeriod & Pick<PoolOutage, 'isUnreliable'>>(period: One): One =>
+    isOngoing(period) && !period.isUnreliable && lastedUntil > (period.lastedUntil ?? period.seenAt)
+      ? { ...period, lastedUntil }
+      : period
   return { ...(outages && { outages: outages.map(mark) }), ...(unserved && { unserved: unserved.map(mark) }) }
 }
 
 /** Whether some client may have had the pool of an outage when it failed. */
-export function wasCached({ isIdle, ttlMs }: Outage): boolean {
+export function wasCached({ isIdle, ttlMs }: PoolOutage): boolean {
   return !isIdle && ttlMs > 0
 }
 
 /** Whether a period has not ended yet. */
-export function isOngoing({ ended }: Period): boolean {
+export function isOngoing({ ended }: IncidentPeriod): boolean {
   return ended === undefined
 }
 
-function followOutages(known: readonly Outage[], { at, pool, isUnknown, recoveryOf }: PeriodInputs): readonly Outage[] {
+function followOutages(
+  known: readonly PoolOutage[],
+  { at, pool, isUnknown, recoveryOf }: PeriodInputs,
+): readonly PoolOutage[] {
   const open = known.find(isOngoing)
-  const earlier = known.filter((one) => one !== open)
+  const earlier = known.filter((outage) => outage !== open)
   if (pool?.failure === undefined) {
     if (open === undefined || isUnknown) return known
     // A score shows a repair only minutes later.
@@ -157,7 +162,7 @@ function followOutages(known: readonly Outage[], { at, pool, isUnknown, recovery
   ]
 }
 
-function beginOutage({ began, cause, usualReach, hasDead, ttlMs }: PoolHarm, seenAt: number): Outage {
+function beginOutage({ began, cause, usualReach, hasDead, ttlMs }: PoolHarm, seenAt: number): PoolOutage {
   const idle = usualReach === 0 && hasDead && { isIdle: true }
   // Clients that never got the site have not left it. A standby that nobody gets is out of the answers from the start.
   return { seenAt, began, ...cause, isPartial: true, isDown: false, reach: usualReach || 1, ttlMs, ...idle }
@@ -167,35 +172,37 @@ type Unserved = NonNullable<Periods['unserved']>
 
 function followUnserved(known: Unserved, { at, pool, recoveryOf }: PeriodInputs): Unserved {
   const present = pool?.unserved ?? []
-  const fresh = present.filter(({ clients }) => !known.some((one) => isOngoing(one) && one.clients === clients))
+  const fresh = present.filter(
+    ({ clients }) => !known.some((period) => isOngoing(period) && period.clients === clients),
+  )
   const lasting = new Set(present.flatMap(({ groups }) => groups))
-  const kept = known.flatMap((one) => {
-    if (!isOngoing(one) || present.some(({ clients }) => clients === one.clients)) return one
+  const kept = known.flatMap((period) => {
+    if (!isOngoing(period) || present.some(({ clients }) => clients === period.clients)) return period
     // The families and fences of a site that dies get their verdicts one after the other: that is one event.
     const isPart = fresh.some(
       ({ groups, began }) =>
-        one.groups.every((key) => groups.includes(key)) && (began.earliest ?? at) <= one.began.latest!,
+        period.groups.every((key) => groups.includes(key)) && (began.earliest ?? at) <= period.began.latest!,
     )
     if (isPart) return []
-    if (one.groups.every((key) => lasting.has(key))) return one
+    if (period.groups.every((key) => lasting.has(key))) return period
     const cached = pool?.failure === 'down' && pool.ttlMs > 0 && { cachedUntil: at + pool.ttlMs }
-    return end({ ...one, ...cached }, recoveryOf('service'))
+    return end({ ...period, ...cached }, recoveryOf('service'))
   })
-  return [...kept, ...fresh.map((one) => ({ ...one, seenAt: at }))]
+  return [...kept, ...fresh.map((period) => ({ ...period, seenAt: at }))]
 }
 
-function end<One extends Period>(period: One, { earliest, latest }: Bounds): One {
+function end<One extends IncidentPeriod>(period: One, { earliest, latest }: Bounds): One {
   const from = period.began.latest!
   return { ...period, ended: { earliest: Math.max(from, earliest ?? from), latest: Math.max(from, latest!) } }
 }
 
 /** Drops the shortest ended periods beyond `PERIODS_MAX`. A pool may flap for weeks in one incident. */
-function dropShortest<One extends Period>(periods: readonly One[]): readonly One[] {
+function dropShortest<One extends IncidentPeriod>(periods: readonly One[]): readonly One[] {
   if (periods.length <= PERIODS_MAX) return periods
-  const lengthOf = ({ seenAt, ended }: Period): number => ended!.latest! - seenAt
-  const over = periods.filter((one) => !isOngoing(one)).sort((a, b) => lengthOf(b) - lengthOf(a))
+  const lengthOf = ({ seenAt, ended }: IncidentPeriod): number => ended!.latest! - seenAt
+  const over = periods.filter((period) => !isOngoing(period)).sort((a, b) => lengthOf(b) - lengthOf(a))
   const dropped = new Set(over.slice(PERIODS_MAX))
-  return periods.filter((one) => !dropped.has(one))
+  return periods.filter((period) => !dropped.has(period))
 }
 
 /** The most periods of one kind that a service keeps in an incident. */

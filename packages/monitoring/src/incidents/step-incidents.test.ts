@@ -244,7 +244,7 @@ test.each([
     [0, WEB_AND_API],
     [10, { ...FRA, stateOf: (service) => (service === 'api' ? state : 'up') }],
   ]
-  const statesOf = (...more) => play([...steps, ...more])[0].services.map((one) => [one.now, one.overAs])
+  const statesOf = (...more) => play([...steps, ...more])[0].services.map((service) => [service.now, service.overAs])
   expect(statesOf()).toEqual([
     [undefined, undefined],
     ['over', overAs],

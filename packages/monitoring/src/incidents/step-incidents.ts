@@ -9,7 +9,7 @@ import type {
   FullSite,
   HurtService,
   Incident,
-  MovedClients,
+  MovedClientShare,
 } from './incident.ts'
 import { incidentId } from './incident.ts'
 import { type Bounds, endUnseen, followPeriods, type PoolHarm } from './periods.ts'
@@ -36,13 +36,13 @@ export interface IncidentInputs {
   /** Sites that are too full, and since when: that is reported only some time later. */
   readonly full: readonly Pick<FullSite, 'site' | 'since'>[]
   /** The clients that get another site than they would if everything were up, by service, as far as they are computed. */
-  readonly moves: ReadonlyMap<string, ServiceMoves>
+  readonly moves: ReadonlyMap<string, ComputedMoves>
 }
 
-type Moves = readonly ({ readonly from: string | null } & MovedClients)[]
+type Moves = readonly ({ readonly from: string | null } & MovedClientShare)[]
 
 /** Where the clients of one service have gone, as computed at one time. */
-export interface ServiceMoves {
+export interface ComputedMoves {
   /** The time of the answers that they were computed from. */
   readonly at: number
   /** As shares of networks. */
@@ -138,7 +138,7 @@ function goOn(incident: Incident, pools: readonly AvoidedPool[], inputs: Inciden
   const dead = new Set(
     inputs.moves.size === 0
       ? []
-      : inputs.avoided.flatMap((one) => (one.failure === 'down' ? `${one.service}/${one.site}` : [])),
+      : inputs.avoided.flatMap((pool) => (pool.failure === 'down' ? `${pool.service}/${pool.site}` : [])),
   )
   const follow = (hurt: HurtService): HurtService => {
     const pool = poolOf.get(hurt.service)
@@ -160,7 +160,7 @@ function goOn(incident: Incident, pools: readonly AvoidedPool[], inputs: Inciden
     cachesExpireAt: Math.max(
       incident.cachesExpireAt,
       maxOf(added.map((pool) => at + pool.ttlMs)),
-      maxOf(outages.flatMap((one) => (one.ttlMs === 0 ? [] : (one.leftAt ?? one.seenAt) + one.ttlMs))),
+      maxOf(outages.flatMap((outage) => (outage.ttlMs === 0 ? [] : (outage.leftAt ?? outage.seenAt) + outage.ttlMs))),
       maxOf(servers === incident.servers ? [] : changes.map((changedAt) => changedAt + ttlMs)),
     ),
     full: followFull(incident.full, inputs.full, at),
@@ -223,7 +223,7 @@ const TOGETHER_MS = 60_000
 
 /** The first change of each server counts: later ones have other reasons. This server changed when the incident began. */
 function followServers({ servers, downAt }: Incident, present: readonly ChangedServer[]): readonly ChangedServer[] {
-  const known = new Map(servers.map((one) => [one.server, one.answersChangedAt]))
+  const known = new Map(servers.map((server) => [server.server, server.answersChangedAt]))
   const fresh = present.filter(({ server, answersChangedAt }) => {
     return !known.has(server) || (known.get(server) === undefined && answersChangedAt !== undefined)
   })
@@ -252,12 +252,12 @@ function followMoves(
 ): HurtService {
   const present = moves.get(known.service)
   if (present === undefined) return known
-  const leaving = (all: Moves): MovedClients[] =>
+  const leaving = (all: Moves): MovedClientShare[] =>
     all.flatMap(({ from, to, share }) => (from === site ? { to, share } : []))
   const { by, units } = present.weighted
   const weighted = { by, units, moved: leaving(present.weighted.moves) }
-  const moved = weighted.moved.map((one) =>
-    dead.has(`${known.service}/${one.to}`) ? { ...one, isDown: true as const } : one,
+  const moved = weighted.moved.map((move) =>
+    dead.has(`${known.service}/${move.to}`) ? { ...move, isDown: true as const } : move,
   )
   // The first computation may have waited for those of other services.
   const from = (known.moved === undefined && known.outages?.[0]?.seenAt) || present.at
@@ -267,11 +267,11 @@ function followMoves(
 
 function followFull(known: readonly FullSite[], present: IncidentInputs['full'], at: number): readonly FullSite[] {
   const isOver = ({ site, until }: FullSite): boolean =>
-    until === undefined && !present.some((one) => one.site === site)
+    until === undefined && !present.some((full) => full.site === site)
   const lasting = new Set(known.flatMap(({ site, until }) => (until === undefined ? [site] : [])))
   const begun = present.filter(({ site }) => !lasting.has(site))
   return [
-    ...known.map((one) => (isOver(one) ? { ...one, until: at } : one)),
-    ...begun.map((one) => ({ ...one, until: undefined })),
+    ...known.map((full) => (isOver(full) ? { ...full, until: at } : full)),
+    ...begun.map((full) => ({ ...full, until: undefined })),
   ]
 }

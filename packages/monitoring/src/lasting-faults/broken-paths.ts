@@ -1,6 +1,6 @@
 import { type EndpointIndex, type Fleet, stateOn } from '@windrose/fleet'
 import { isUpState, mayVote, TargetState } from '@windrose/health'
-import { LastResult, type TimeSlice } from '@windrose/system'
+import { Memo, type TimeSlice } from '@windrose/system'
 import * as z from 'zod'
 import { listAnswered } from '../alarm/decisions.ts'
 import { type EndpointFault, faultAt } from './endpoint-fault.ts'
@@ -95,7 +95,7 @@ function* keepUnrepaired(paths: ReadonlyMap<string, Path>, fleet: Fleet): Genera
 }
 
 function findEndpoint({ endpoints }: EndpointIndex, id: string): EndpointIndex['endpoints'][number] | undefined {
-  return BY_ID.of(endpoints, [], () => new Map(endpoints.map((one) => [one.id, one]))).get(id)
+  return BY_ID.of(endpoints, [], () => new Map(endpoints.map((endpoint) => [endpoint.id, endpoint]))).get(id)
 }
 
 function isAnswered(index: EndpointIndex, row: number): boolean {
@@ -109,5 +109,5 @@ function isAnswered(index: EndpointIndex, row: number): boolean {
   })
 }
 
-const BY_ID = new LastResult<ReadonlyMap<string, EndpointIndex['endpoints'][number]>>()
-const ANSWERED = new LastResult<ReadonlySet<number>>()
+const BY_ID = new Memo<ReadonlyMap<string, EndpointIndex['endpoints'][number]>>()
+const ANSWERED = new Memo<ReadonlySet<number>>()

@@ -41,7 +41,7 @@ zones: { gslb.example.com: { records: gslb.zone, steer: { ${names.map((name) => 
 
 const pass = (minutes) => fleet.clock.advance(minutes * MINUTE)
 const told = () => sent.map(({ kind, severity, status }) => `${kind} ${severity} ${status}`)
-const notes = (kind) => server.status.summary('').notes.flatMap((one) => (one.kind === kind ? one.message : []))
+const notes = (kind) => server.status.summary('').notes.flatMap((note) => (note.kind === kind ? note.message : []))
 
 async function override(target, action) {
   const api = await openApi(server)
@@ -83,7 +83,7 @@ test(
     await pass(35)
     failing.add('192.0.2.2').delete('192.0.2.1')
     await pass(35)
-    expect(told().filter((one) => one.includes('ticket'))).toEqual([])
+    expect(told().filter((message) => message.includes('ticket'))).toEqual([])
     expect(notes('endpoint_stays_down')).toEqual(['service web: 192.0.2.2 at fra is down'])
   },
   SLOW_MS,
@@ -166,7 +166,7 @@ test(
     for (const last of [2, 3, 4]) failing.add(`192.0.2.${last}`)
     await pass(3)
     // The first dead machine has failed enough requests for a page of A9, which may come first.
-    const others = told().filter((one) => one !== 'requests_failing page down')
+    const others = told().filter((message) => message !== 'requests_failing page down')
     expect([...others, ...notes('endpoint_stays_down')]).toEqual(['answers_failing page down'])
   },
   SLOW_MS,

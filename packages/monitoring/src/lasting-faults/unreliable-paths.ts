@@ -48,7 +48,7 @@ export class UnreliablePaths {
     const { known, voting } = fleet.contact.vantages
     const hearsAll = voting === known
     // A path that loses packets also loses the votes of the other side for a while.
-    const isUnheard = ({ vantage }: Path): boolean => !hearsAll && !voters.some((one) => one.vantage === vantage)
+    const isUnheard = ({ vantage }: Path): boolean => !hearsAll && !voters.some((voter) => voter.vantage === vantage)
     const next = new Map(this.#paths.entries().filter(([, path]) => isUnheard(path)))
     const ties = new Ties(fleet, voters)
     for (const voter of voters) {
@@ -78,7 +78,7 @@ class Ties {
   constructor(fleet: Fleet, voters: readonly Voter[]) {
     this.#fleet = fleet
     this.#vantages = [...Map.groupBy(voters, ({ vantage }) => vantage).values()]
-    this.#confirmed = new Map(voters.map((one) => [one, new Set(one.unreliable())]))
+    this.#confirmed = new Map(voters.map((voter) => [voter, new Set(voter.unreliable())]))
   }
 
   /** The ids of the targets that have failed a voter's samples lately. */
@@ -97,12 +97,12 @@ class Ties {
     const voting = this.#vantages
       .map((voters) => voters.filter(({ states }) => states[position] !== TargetState.none))
       .filter(({ length }) => length > 0)
-    const suspects = (one: Voter): boolean => this.isConfirmedBy(one, target) || hasFailures(one, target)
+    const suspects = (voter: Voter): boolean => this.isConfirmedBy(voter, target) || hasFailures(voter, target)
     // Details arrive later than the counts in the beat.
-    const isClean = (one: Voter): boolean =>
-      isUpState(one.states[position]!) &&
-      !hasFailures(one, target) &&
-      this.#fleet.details(one.key)(position)?.failedPercent === undefined
+    const isClean = (voter: Voter): boolean =>
+      isUpState(voter.states[position]!) &&
+      !hasFailures(voter, target) &&
+      this.#fleet.details(voter.key)(position)?.failedPercent === undefined
     const isHalf = (holds: (voters: readonly Voter[]) => boolean): boolean =>
       2 * voting.filter(holds).length === voting.length
     return voting.length > 0 && isHalf((voters) => voters.some(suspects)) && isHalf((voters) => voters.every(isClean))

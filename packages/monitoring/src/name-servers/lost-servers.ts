@@ -46,7 +46,7 @@ export class LostServers {
       return [address, [...new Set([...(this.#reachedBy[address] ?? []), ...passing])]] as const
     })
     // After a restart, the address of a host outside the zones is missing until a resolver answers.
-    const absent = Object.entries(this.#reachedBy).filter(([one]) => !all.some(({ address }) => address === one))
+    const absent = Object.entries(this.#reachedBy).filter(([known]) => !all.some(({ address }) => address === known))
     this.#reachedBy = Object.fromEntries([...present, ...absent.slice(0, ABSENT_MAX)])
     this.#file.save(this.#reachedBy)
   }
@@ -67,7 +67,7 @@ export class LostServers {
     const own = all.filter(({ address }) => addresses.includes(address))
     if (own.some(({ results }) => [...results.values()].includes(true))) return false
     const vantages = new Set([self, ...members].map(({ vantage }) => vantage))
-    const once = own.flatMap(({ address }) => this.#reachedBy[address] ?? []).filter((one) => vantages.has(one))
+    const once = own.flatMap(({ address }) => this.#reachedBy[address] ?? []).filter((vantage) => vantages.has(vantage))
     const witnesses = new Set(once.filter((vantage) => own.some(({ results }) => results.has(vantage))))
     // Behind NAT a server cannot query itself, but its vantage would be the other side of a partition.
     return 2 * witnesses.size > new Set([...once, member.vantage]).size
@@ -101,7 +101,7 @@ export class LostServers {
   }
 
   #listHosts({ key, name }: Peer, hosts: readonly Host[]): readonly Host[] {
-    return hostsOf(name, this.#dashboards.of(key)?.addresses, hosts)
+    return hostsOfServer(name, this.#dashboards.of(key)?.addresses, hosts)
   }
 
   #listHeardHosts(hosts: readonly Host[]): readonly Host[] {
@@ -109,7 +109,7 @@ export class LostServers {
     const heard = fleet.peers.filter(({ kind, isAlive }) => kind === 'server' && isAlive)
     return [
       ...heard.flatMap((peer) => this.#listHosts(peer, hosts)),
-      ...hostsOf(self.name, dnsAddresses(this.#server).addresses, hosts),
+      ...hostsOfServer(self.name, dnsAddresses(this.#server).addresses, hosts),
     ]
   }
 }
@@ -118,7 +118,7 @@ export class LostServers {
  * The name servers of the NS records that are a server of the fleet. Its addresses do not help behind NAT, and the stores forget them after
  * a day. Then its name does.
  */
-export function hostsOf(
+export function hostsOfServer(
   name: string,
   listening: readonly string[] | undefined,
   hosts: readonly Host[],

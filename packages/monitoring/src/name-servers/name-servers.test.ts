@@ -105,7 +105,7 @@ test('a name server at the address of an endpoint changes neither the verdicts n
     state.prober.seenUp.toSorted(),
   ])
   expect(on).toEqual(off)
-  expect(servers.map((one) => one.fleet.prober.stats().targets)).toEqual([5, 3])
+  expect(servers.map((fixture) => fixture.fleet.prober.stats().targets)).toEqual([5, 3])
 })
 
 test('a host outside the zones keeps its addresses when the resolver fails, and a reload turns the check off', async () => {

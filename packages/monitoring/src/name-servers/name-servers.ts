@@ -1,8 +1,8 @@
-import { isLoopback, type Server } from '@windrose/core'
+import { isLoopbackAddress, type Server } from '@windrose/core'
 import { formatName } from '@windrose/dns'
 import { type FoundProblem, lacksContact } from '@windrose/fleet'
 import { CHECK_DEFAULTS, type DnsCheck, makeProbeTarget, type ProbeTarget } from '@windrose/health'
-import type { Traffic } from '@windrose/history'
+import type { TrafficMeter } from '@windrose/history'
 import { formatAddress } from '@windrose/ip'
 import { formatList } from '@windrose/text'
 import { type Dashboards, dnsAddresses } from '../status/dashboard-url.ts'
@@ -28,7 +28,7 @@ interface LostSet extends NameServerSet {
  * address that most cannot reach, and `name_servers_unreachable` for zones that have no other. `reachability.ts` counts the votes.
  * If no other vantage is heard, or only one speaks against each address, the queries of resolvers decide: see `arrivals.ts`.
  */
-export function startNameServers(server: Server, dashboards: Dashboards, traffic: Traffic): LostServers {
+export function startNameServers(server: Server, dashboards: Dashboards, traffic: TrafficMeter): LostServers {
   const { fleet, host, lifecycle, self } = server
   const reachability = new Reachability()
   const arrivals = new Arrivals(server)
@@ -59,7 +59,7 @@ export function startNameServers(server: Server, dashboards: Dashboards, traffic
     for (const { resolver, qname, service } of traffic.samples.current) {
       const source = formatAddress(resolver)
       if (
-        !isLoopback(source) &&
+        !isLoopbackAddress(source) &&
         !own.includes(source) &&
         (service !== undefined || !probed.has(formatName(qname).toLowerCase()))
       )
@@ -90,10 +90,12 @@ export function startNameServers(server: Server, dashboards: Dashboards, traffic
   }
 
   /** A vantage that has never reached an address may just lack the path: it may be behind NAT, or have port 53 blocked. */
-  function keepWitnesses(one: AddressResults): AddressResults {
+  function keepWitnesses(addressResults: AddressResults): AddressResults {
     return {
-      ...one,
-      results: new Map(one.results.entries().filter(([vantage]) => lost.wasReached(one.address, vantage))),
+      ...addressResults,
+      results: new Map(
+        addressResults.results.entries().filter(([vantage]) => lost.wasReached(addressResults.address, vantage)),
+      ),
     }
   }
 
@@ -113,7 +115,7 @@ export function startNameServers(server: Server, dashboards: Dashboards, traffic
       addresses.every((address) => unproven.includes(address) || reachability.of(address) !== true)
     const lostSets = sets.flatMap((set): readonly LostSet[] => {
       const { hosts } = set
-      if (!hosts.some(isLost) || !hosts.every((one) => isLost(one) || isUnproven(one))) return []
+      if (!hosts.some(isLost) || !hosts.every((host) => isLost(host) || isUnproven(host))) return []
       if (!hosts.every(isLost)) return [{ ...set, evidence: 'no queries' }]
       if (!mayBePath(set)) return [{ ...set, evidence: 'most vantages' }]
       return isStillAsked(set, results) ? [] : [{ ...set, evidence: 'one vantage' }]
@@ -122,9 +124,9 @@ export function startNameServers(server: Server, dashboards: Dashboards, traffic
     const lostAddresses = queried.filter(({ target }) => reachability.of(target.address) === false)
     fleet.problems.set(
       'name_server_unreachable',
-      lostAddresses.map((one) => ({
-        ...addressProblem(one, reachability.hasOneWitness(one.target.address)),
-        isSymptom: paged.has(one.target.address),
+      lostAddresses.map((lost) => ({
+        ...addressProblem(lost, reachability.hasOneWitness(lost.target.address)),
+        isSymptom: paged.has(lost.target.address),
       })),
     )
     fleet.problems.set('name_servers_unreachable', lostSets.map(zoneProblem))
@@ -148,7 +150,7 @@ function listQueried(sets: readonly NameServerSet[], before: readonly Queried[])
   const byAddress = new Map<string, Queried>()
   const used = new Set(before.map(({ zone }) => zone))
   const all = sets.flatMap(({ zones, hosts }) =>
-    hosts.map((one) => ({ zone: zones.find((zone) => used.has(zone)) ?? zones[0]!, ...one })),
+    hosts.map((host) => ({ zone: zones.find((zone) => used.has(zone)) ?? zones[0]!, ...host })),
   )
   for (const { zone, name, addresses } of all) {
     for (const address of addresses) {

@@ -1,8 +1,8 @@
-import { isLoopback, type Server } from '@windrose/core'
-import { LastResult } from '@windrose/system'
+import { isLoopbackAddress, type Server } from '@windrose/core'
+import { Memo } from '@windrose/system'
 import { type Dashboards, dnsAddresses } from '../status/dashboard-url.ts'
 import { groupZones, type NameServerSet, servedAddresses } from './follow-name-servers.ts'
-import { hostsOf } from './lost-servers.ts'
+import { hostsOfServer } from './lost-servers.ts'
 
 type Hosts = NameServerSet['hosts']
 
@@ -13,7 +13,7 @@ export function listOutsideServers(server: Server, dashboards: Dashboards): read
   if (fleet.replication.hasStores && !served.current.snapshot.copies?.length) return []
   const own = dnsAddresses(server)
   // A server that only this machine can query is not in the company of public name servers.
-  if (!own.isProxied && own.addresses.every(isLoopback)) return []
+  if (!own.isProxied && own.addresses.every(isLoopbackAddress)) return []
   const hosts = HOSTS.of(server, [served.current.compiled.zones], () =>
     [...new Set(groupZones(server).flatMap(({ names }) => names))].map((name) => ({
       name,
@@ -23,10 +23,10 @@ export function listOutsideServers(server: Server, dashboards: Dashboards): read
   if (hosts.length < 2) return []
   const members = fleet.roster.members.filter(({ kind }) => kind === 'server')
   const inside = new Set([
-    ...hostsOf(self.name, own.addresses, hosts),
-    ...members.flatMap(({ key, name }) => hostsOf(name, dashboards.of(key)?.addresses, hosts)),
+    ...hostsOfServer(self.name, own.addresses, hosts),
+    ...members.flatMap(({ key, name }) => hostsOfServer(name, dashboards.of(key)?.addresses, hosts)),
   ])
   return hosts.flatMap((host) => (inside.has(host) ? [] : host.name.slice(0, -1)))
 }
 
-const HOSTS = new LastResult<Hosts>()
+const HOSTS = new Memo<Hosts>()

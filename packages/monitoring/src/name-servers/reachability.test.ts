@@ -1,10 +1,10 @@
-import { Reachability, SETTLE_MS } from './reachability.ts'
+import { REACHABILITY_SETTLE_MS, Reachability } from './reachability.ts'
 
 const V4 = '192.0.2.53'
 const V6 = '2001:db8::53'
 
 /** Each phase has the results by address, one sign for each of the vantages a, b and c: `+` passed, `-` failed, `.` none. */
-function after(phases: readonly Record<string, string>[], homes = '', phaseMs = SETTLE_MS): Reachability {
+function after(phases: readonly Record<string, string>[], homes = '', phaseMs = REACHABILITY_SETTLE_MS): Reachability {
   const reachability = new Reachability()
   for (const [i, phase] of phases.entries()) {
     const all = Object.entries(phase).map(([address, signs]) => ({
@@ -44,7 +44,7 @@ test.each([
 
 test('short failures do not add up', () => {
   const phases = ['--', '++', '--', '..', '--'].map((signs) => ({ [V4]: signs }))
-  expect(after(phases, '', SETTLE_MS - 1).of(V4)).toBeUndefined()
+  expect(after(phases, '', REACHABILITY_SETTLE_MS - 1).of(V4)).toBeUndefined()
 })
 
 test('a vantage abstains on a family that it does not seem to have', () => {

@@ -10,7 +10,7 @@ export interface AddressResults {
 interface Watched {
   /** The vantages that have had an answer since this server started. */
   readonly reachedBy: Set<string>
-  /** Undefined until the results have agreed for SETTLE_MS. */
+  /** Undefined until the results have agreed for REACHABILITY_SETTLE_MS. */
   isReachable?: boolean
   /** How many vantages got no answer when the vote last went against it. */
   witnesses?: number
@@ -22,7 +22,7 @@ interface Watched {
  * For how long results must agree before they count. A restart of a name server or of a vantage is over by then, so it neither begins nor
  * ends a problem.
  */
-export const SETTLE_MS = 30_000
+export const REACHABILITY_SETTLE_MS = 30_000
 
 /** Decides which addresses of name servers most vantages reach. Without evidence, an address keeps its state. */
 export class Reachability {
@@ -48,17 +48,18 @@ export class Reachability {
       for (const [vantage, hasPassed] of results) if (hasPassed) reachedBy.add(vantage)
       for (const vantage of reachedBy) (isIpv6(address) ? withIpv6 : withIpv4).add(vantage)
     }
-    for (const one of all) {
-      const watched = this.#watched.get(one.address)!
+    for (const polled of all) {
+      const watched = this.#watched.get(polled.address)!
       // A vantage must prove that it has IPv6. It is assumed to have IPv4, unless only IPv6 has worked.
       const hasFamily = (vantage: string): boolean =>
-        isIpv6(one.address) ? withIpv6.has(vantage) : withIpv4.has(vantage) || !withIpv6.has(vantage)
-      const isReachable = vote(one, watched, hasFamily)
-      const failing = [...one.results].filter(([vantage, hasPassed]) => !hasPassed && hasFamily(vantage))
+        isIpv6(polled.address) ? withIpv6.has(vantage) : withIpv4.has(vantage) || !withIpv6.has(vantage)
+      const isReachable = vote(polled, watched, hasFamily)
+      const failing = [...polled.results].filter(([vantage, hasPassed]) => !hasPassed && hasFamily(vantage))
       if (isReachable === false && failing.length > 0) watched.witnesses = failing.length
       if (watched.trend === undefined || watched.trend.isReachable !== isReachable)
         watched.trend = { isReachable, since: now }
-      if (isReachable !== undefined && now - watched.trend.since >= SETTLE_MS) watched.isReachable = isReachable
+      if (isReachable !== undefined && now - watched.trend.since >= REACHABILITY_SETTLE_MS)
+        watched.isReachable = isReachable
     }
   }
 }

@@ -1,12 +1,12 @@
-import type { Kind } from '@windrose/api'
+import type { AlertKind } from '@windrose/api'
 import { serviceOfId } from '@windrose/text'
 import type { Alarm } from '../alarm/describe-alarms.ts'
 import type { Finding } from './alert.ts'
 import { harmKey } from './harms.ts'
 
 /** A finding with the kind of its alert. */
-export interface Found {
-  readonly kind: Kind
+export interface KindedFinding {
+  readonly kind: AlertKind
   readonly finding: Finding
 }
 
@@ -21,7 +21,7 @@ export class AlarmFindings {
   #keyOfPool: ReadonlyMap<string, string> = new Map()
 
   /** Returns the findings of the alarms, and those of the problems. */
-  join(alarms: readonly Alarm[], problems: readonly Found[]): readonly Found[] {
+  join(alarms: readonly Alarm[], problems: readonly KindedFinding[]): readonly KindedFinding[] {
     const unreliable = problems.flatMap(({ kind, finding }) => (kind === 'pool_unreliable' ? finding : []))
     this.#noteNamed(
       alarms.filter(({ kind }) => kind === 'requests_failing'),
@@ -32,7 +32,7 @@ export class AlarmFindings {
       ...[...this.#keyOfPool].filter(([pool]) => alarmed.has(serviceOfId(pool))),
       ...unreliable.filter(({ isDue }) => isDue).map(({ clients, key }) => [clients, key] as const),
     ])
-    const ofAlarms = alarms.map((alarm): Found => {
+    const ofAlarms = alarms.map((alarm): KindedFinding => {
       const { kind, service, family, area, pools = [] } = alarm
       const finding = ofAlarm(alarm)
       const whole = area !== undefined && { partOf: harmKey(service, 'no_address', `${family} `) }

@@ -12,7 +12,7 @@ export const ALERT_METRICS: readonly Metric<{ readonly server: Server; readonly 
     help: '1 while a site has a failure that windrose pages as site_down, else 0.',
     collect: ({ server, incidents }) => {
       const down = new Set(
-        incidents.open.flatMap((one) => (harmsOf(one).some(({ isOver }) => !isOver) ? one.site : [])),
+        incidents.open.flatMap((incident) => (harmsOf(incident).some(({ isOver }) => !isOver) ? incident.site : [])),
       )
       const { sites } = server.served.current.compiled.configuration
       return sites.map(({ name: site }) => ({ labels: { site }, value: Number(down.has(site)) }))

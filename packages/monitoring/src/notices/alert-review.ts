@@ -1,11 +1,11 @@
 import { lacksContact } from '@windrose/fleet'
-import { alertsOf, findOver, keysIn, keysOf } from './open-alerts.ts'
-import { RANK_MS, type Sender } from './send-now.ts'
+import { alertsOf, findOver, harmKeysIn, harmKeysOf } from './open-alerts.ts'
+import { type NoticeSender, RANK_MS } from './send-now.ts'
 import type { OpenAlert, SentNotice } from './sent-notices.ts'
 import type { ClaimedHarms } from './waits/claimed-harms.ts'
 
 /** What a server knows about the harms of one topic. */
-export interface Sight {
+export interface TopicState {
   /** The keys of the harms that are present here, or that flap. */
   readonly here: readonly string[]
   /** The same for the other servers. Undefined if that is not known. */
@@ -30,18 +30,18 @@ export class AlertReview {
   #overSince: ReadonlyMap<number, number> = new Map()
 
   /** Call it at every beat. `sent` is undefined unless the topic is open at the receiver. */
-  see(sent: SentNotice | undefined, sight: Sight, { now, rank, contact, isInMinority }: Sender): void {
+  see(sent: SentNotice | undefined, sight: TopicState, { now, rank, contact, isInMinority }: NoticeSender): void {
     const open = sight.shared.extend(alertsOf(sent))
     const canJudge = sight.isSettled && !lacksContact(contact)
-    this.held = canJudge ? sight.here : [...new Set([...sight.here, ...keysIn(open)])]
-    const seen = new Set([...this.held, ...(sight.elsewhere ?? keysIn(open))])
+    this.held = canJudge ? sight.here : [...new Set([...sight.here, ...harmKeysIn(open)])]
+    const seen = new Set([...this.held, ...(sight.elsewhere ?? harmKeysIn(open))])
     const mayEnd = canJudge && sight.elsewhere !== undefined && (!isInMinority || sent?.isOwn === true)
     const over = mayEnd
-      ? findOver(open, sight.attempts, seen, sight.shared).filter((one) => sight.knowsEnd(keysOf(one)))
+      ? findOver(open, sight.attempts, seen, sight.shared).filter((alert) => sight.knowsEnd(harmKeysOf(alert)))
       : []
     this.#overSince = new Map(over.map(({ update }) => [update, this.#overSince.get(update) ?? now]))
     // A repetition of an alert that is over could arrive after the end from another server.
-    this.lasting = open.filter((one) => !over.includes(one))
+    this.lasting = open.filter((alert) => !over.includes(alert))
     this.ending = over.filter(({ update }) => now >= this.#overSince.get(update)! + CALM_MS + rank * RANK_MS)
   }
 }

@@ -3,13 +3,13 @@ import type { Fleet } from '@windrose/fleet'
 import { isAlive, isUpState, TargetState } from '@windrose/health'
 import { healthOf, isNeverUp } from '@windrose/steering'
 import { minOf } from '@windrose/system'
-import { type Evidence, endpointsOf, findEvidence, findIsolatedPlaces } from '../incidents/evidence.ts'
+import { findEvidence, findIsolatedPlaces, type IncidentEvidence, incidentEndpoints } from '../incidents/evidence.ts'
 import type { Incident } from '../incidents/incident.ts'
 import { endpointsAt } from '../incidents/inputs/avoided-pools.ts'
 import { listFailing } from '../unreliable/unreliable.ts'
 import type { Alert } from './alert.ts'
 import { type Harm, harmKey, hasNoAddress } from './harms.ts'
-import type { Grounds, Sender } from './send-now.ts'
+import type { Grounds, NoticeSender } from './send-now.ts'
 import { describeSender } from './sender.ts'
 import type { SentNotice } from './sent-notices.ts'
 
@@ -20,7 +20,7 @@ export class AlertWatch {
   /** Ids of the incidents that the previous process left open. */
   #recalled: ReadonlySet<string> | undefined
   /** The first evidence of each open incident, by its id. */
-  #evidence: ReadonlyMap<string, Evidence | undefined> = new Map()
+  #evidence: ReadonlyMap<string, IncidentEvidence | undefined> = new Map()
   readonly #startedAt: number
 
   /** `server` is the name of this one: `vantage/name`. */
@@ -34,7 +34,9 @@ export class AlertWatch {
   poll(incidents: readonly Incident[]): ReadonlyMap<string, Alert> {
     this.#recalled ??= new Set(incidents.flatMap(({ id, downAt }) => (downAt < this.#startedAt ? [id] : [])))
     const open = incidents.filter(({ upAt }) => upAt === undefined)
-    this.#evidence = new Map(open.map((one) => [one.id, this.#evidence.get(one.id) ?? findEvidence(this.#fleet, one)]))
+    this.#evidence = new Map(
+      open.map((incident) => [incident.id, this.#evidence.get(incident.id) ?? findEvidence(this.#fleet, incident)]),
+    )
     const latest = new Map<string, Alert>()
     for (const incident of incidents) {
       latest.getOrInsert(incident.site, { kind: 'site_down', subject: incident.site, incident })
@@ -42,7 +44,7 @@ export class AlertWatch {
     return latest
   }
 
-  describeSender(): Sender {
+  describeSender(): NoticeSender {
     return describeSender(this.#fleet, this.#server)
   }
 
@@ -67,7 +69,7 @@ export class AlertWatch {
     if (alert.kind !== 'site_down') return { kind: 'problem', seenFrom: this.seenFrom(alert) }
     const fleet = this.#fleet
     const { incident } = alert
-    const weigh = (evidence: Evidence | undefined): Grounds => ({
+    const weigh = (evidence: IncidentEvidence | undefined): Grounds => ({
       kind: evidence === undefined ? 'outdated' : evidence.isDisputed ? 'disputed' : 'agreed',
       seenFrom: (evidence ?? this.#evidence.get(incident.id))?.seenFrom ?? [],
       isRecalled: this.#recalled!.has(incident.id),
@@ -77,7 +79,7 @@ export class AlertWatch {
     // Only a majority of the vantages finds a pool unreliable.
     if (part.services.length > 0 && part.services.every(({ outages }) => outages?.at(-1)?.isUnreliable))
       return weigh({ seenFrom: [], isDisputed: false })
-    const endpoints = endpointsOf(fleet, part)
+    const endpoints = incidentEndpoints(fleet, part)
     if (endpoints.some(({ id }) => fleet.verdicts.memoryOf(id).verdict === TargetState.down))
       return weigh(findEvidence(fleet, part))
     const isReplaced = endpoints.some(({ index }) => isNeverUp(healthOf(fleet.endpointIndex.table.health, index)))
@@ -97,7 +99,7 @@ export class AlertWatch {
         const told = new Set(sent.harms?.split(' '))
         return services.every((service) => {
           const pool = endpointsAt(service, subject)
-          if (pool?.some((one) => verdicts.unreliable.avoidedFor(one) !== undefined)) return false
+          if (pool?.some((endpoint) => verdicts.unreliable.avoidedFor(endpoint) !== undefined)) return false
           const memories = pool?.map(({ id }) => verdicts.memoryOf(id))
           if (memories === undefined || memories.some(({ verdict }) => isUpState(verdict))) return true
           // A passive pool is well if its clients have an active endpoint elsewhere.

@@ -1,4 +1,4 @@
-import { type About, isKind, type Kind } from '@windrose/api'
+import { type About, type AlertKind, isKind } from '@windrose/api'
 import { type Incident, incidentId } from '../incidents/incident.ts'
 import { type Harm, harmsOf } from './harms.ts'
 
@@ -7,7 +7,7 @@ import { type Harm, harmsOf } from './harms.ts'
  * `alert-drains` is about those that come in from Alertmanager.
  */
 export interface Alert {
-  readonly kind: Kind
+  readonly kind: AlertKind
   /** A site, server, store or vantage. Empty if the alert has all problems of its kind. */
   readonly subject: string
   readonly incident: Incident

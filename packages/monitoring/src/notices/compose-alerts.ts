@@ -1,6 +1,6 @@
 import type { Notice } from './compose-notice.ts'
 import { type AlertChanges, shorten } from './formats/format.ts'
-import { addAlert, alertsOf, keysIn } from './open-alerts.ts'
+import { addAlert, alertsOf, harmKeysIn } from './open-alerts.ts'
 import type { OpenAlert, SentNotice } from './sent-notices.ts'
 
 interface AlertsContext {
@@ -25,11 +25,14 @@ export function composeAlerts(
     const ended = before.map(({ update }) => ({ update, text }))
     return { firing: [], ended, recorded: before.map(({ update }) => ({ update, harms: '' })) }
   }
-  const repeat = (one: OpenAlert): Text => ({ update: one.update, text: describe(keysIn([one])) ?? one.text ?? text })
+  const repeat = (alert: OpenAlert): Text => ({
+    update: alert.update,
+    text: describe(harmKeysIn([alert])) ?? alert.text ?? text,
+  })
   if (news.length === 0) return { firing: repeated.map(repeat), ended: ending.map(describeEnd), recorded: before }
   const added = { update, harms: news.join(' '), text: shorten(text, KEPT_OCTETS_MAX) }
   const { open, displaced } = addAlert(before, added, tickets)
-  const staying = open.filter((one) => repeated.some(({ update }) => update === one.update))
+  const staying = open.filter((alert) => repeated.some(({ update }) => update === alert.update))
   return { firing: [...staying.map(repeat), { update, text }], ended: displaced.map(repeat), recorded: open }
 }
 

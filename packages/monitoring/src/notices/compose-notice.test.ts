@@ -1,7 +1,7 @@
 import { movedTo } from '../../../messages/src/testing/incident.ts'
 import type { Incident } from '../incidents/incident.ts'
 import { composeNotice } from './compose-notice.ts'
-import { SLACK, TEAMS } from './formats/chats.ts'
+import { MICROSOFT_TEAMS, SLACK } from './formats/chats.ts'
 
 const DOWN_AT = Date.parse('2026-03-01T10:00:00Z')
 const INCIDENT: Incident = {
@@ -59,7 +59,7 @@ test('a notice of missing health data calls the site by its title, and has its n
 })
 
 test('a notice of a dead site that was removed from the configuration does not claim that it is up again', () => {
-  const services = ENDED.services.map((one) => ({ ...one, endedAs: 'removed' }))
+  const services = ENDED.services.map((service) => ({ ...service, endedAs: 'removed' }))
   const { text } = compose({ ...ENDED, services, isRemoved: true }, WELL)
   expect(text).toMatch(/: site fra was removed from the configuration of web, after 7 min\.$/)
 })
@@ -75,14 +75,14 @@ test('the end of one incident does not begin with the bad news of another', () =
 })
 
 test('Slack gets an escaped text with a link', () => {
-  expect(SLACK.print(DOWN)[0]).toEqual({
+  expect(SLACK.compose(DOWN)[0]).toEqual({
     text: expect.stringMatching(/status 500 &lt;b&gt;; .* <https:\/\/.*#now\|windrose>$/),
   })
 })
 
 test.each([
-  ['Slack', SLACK.print],
-  ['Teams', TEAMS.print],
+  ['Slack', SLACK.compose],
+  ['Teams', MICROSOFT_TEAMS.compose],
 ])('%s is told where the remedy is, even after a long text, but not in a resolution or a test', (_, print) => {
   expect(JSON.stringify(print({ ...DOWN, text: 'long '.repeat(2000) }))).toContain(
     'What to do: see site_down in docs/how-to/troubleshooting.md.',

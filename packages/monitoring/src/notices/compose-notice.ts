@@ -1,8 +1,8 @@
-import type { IncidentBody, Kind, Severity } from '@windrose/api'
+import type { AlertKind, IncidentBody, Severity } from '@windrose/api'
 import type { ServiceChoice } from '@windrose/core'
-import { connectedClientsWords, type Headline, incidentText } from '@windrose/messages'
+import { formatConnectedClients, formatIncident, type Headline } from '@windrose/messages'
 import { formatFirst } from '@windrose/text'
-import { type Incident, printIncident } from '../incidents/incident.ts'
+import { type Incident, toIncidentBody } from '../incidents/incident.ts'
 import { type Alert, harmsIn } from './alert.ts'
 import { describeFindings } from './describe-findings.ts'
 import { HARM_KINDS, type Harm } from './harms.ts'
@@ -10,7 +10,7 @@ import { HARM_KINDS, type Harm } from './harms.ts'
 /** A message to people: an incident or a problem has begun, has got worse, or is over. Commands and URLs get it as JSON. */
 export interface Notice {
   readonly status: 'down' | 'up'
-  readonly kind: Kind
+  readonly kind: AlertKind
   readonly subject: Alert['subject']
   readonly severity: Severity
   /** The places that it speaks for, if they are half of all places or fewer; otherwise empty. */
@@ -50,15 +50,15 @@ export interface NoticeContext extends Pick<Notice, 'seenFrom' | 'link' | 'updat
 export function composeNotice(alert: Alert, context: NoticeContext): Notice {
   const { seenFrom, link, update, severity, titleOf, series } = context
   const { kind, subject } = alert
-  const incident = printIncident(alert.incident)
+  const incident = toIncidentBody(alert.incident)
   const status = incident.upAt === null ? 'down' : 'up'
   const harms = worstFirst(context.harms)
   const news = harms.filter(({ isNew }) => isNew)
   const told = news.length > 0 ? news : harms
-  const describe = (one: Incident): string =>
+  const describe = (part: Incident): string =>
     status === 'up'
-      ? incidentText(printIncident(one), titleOf)
-      : describeHarms({ incident: one, subject, titleOf, harms: told })
+      ? formatIncident(toIncidentBody(part), titleOf)
+      : describeHarms({ incident: part, subject, titleOf, harms: told })
   // The harms of the context are in the order of the findings.
   const findings = alert.findings?.filter((_, i) => news.length === 0 || context.harms[i]!.isNew)
   const ofIncident = (): string =>
@@ -71,14 +71,16 @@ export function composeNotice(alert: Alert, context: NoticeContext): Notice {
     ...(kind === 'site_down' && status === 'down' ? describeConnected(alert.incident, context) : []),
     ...describeFlapping(told),
   ].join(' ')
-  const listed = harms.filter((one) => kind === 'site_down' || kind === 'requests_failing' || one.kind === 'no_address')
+  const listed = harms.filter(
+    (harm) => kind === 'site_down' || kind === 'requests_failing' || harm.kind === 'no_address',
+  )
   return { status, kind, subject, severity, seenFrom, update, text, link, harms: listed, incident }
 }
 
 /** The text for the repetition of one alert, which stands for the harms with these `keys`. Undefined if none is present. */
 export function describePart(alert: Alert, context: NoticeContext, keys: ReadonlySet<string>): string | undefined {
   const present = harmsIn(alert).filter(({ isOver }) => !isOver)
-  const harms = context.harms.flatMap((one, i) => (keys.has(present[i]!.key) ? { ...one, isNew: false } : []))
+  const harms = context.harms.flatMap((harm, i) => (keys.has(present[i]!.key) ? { ...harm, isNew: false } : []))
   if (harms.length === 0) return undefined
   const findings = alert.findings?.filter(({ key }) => keys.has(key))
   // The headline would speak of the harms of other alerts.
@@ -99,7 +101,7 @@ function describeSeries(
 /** Good news must not begin a page, nor bad news an end. A minority of the places cannot give good news for all users. */
 function withHeading(
   change: string,
-  kind: Kind,
+  kind: AlertKind,
   status: Notice['status'],
   { headline, seenFrom }: NoticeContext,
 ): readonly string[] {
@@ -111,7 +113,7 @@ function withHeading(
 
 /** Lists each pool and each set of clients once. */
 function worstFirst(harms: readonly NoticedHarm[]): readonly NoticedHarm[] {
-  const sorted = HARM_KINDS.flatMap((kind) => harms.filter((one) => one.kind === kind))
+  const sorted = HARM_KINDS.flatMap((kind) => harms.filter((harm) => harm.kind === kind))
   return Map.groupBy(sorted, ({ kind, clients }) => `${kind === 'no_address'} ${clients}`)
     .values()
     .map((same) => ({
@@ -147,7 +149,7 @@ function describeConnected(
 ): readonly string[] {
   const services = new Set(harms.map(({ service }) => service))
   return respondsWithErrors(incident, (name) => services.has(name))
-    ? [connectedClientsWords([titleOf(incident.site)])]
+    ? [formatConnectedClients([titleOf(incident.site)])]
     : []
 }
 
@@ -165,10 +167,10 @@ function describeHarms({
   harms,
 }: Pick<Alert, 'incident' | 'subject'> & Pick<NoticeContext, 'titleOf' | 'harms'>): string {
   if (harms.length === 0) return `site ${titleOf(subject)} is flapping, and is up at the moment`
-  const byName = new Map(incident.services.map((one) => [one.service, one]))
+  const byName = new Map(incident.services.map((hurt) => [hurt.service, hurt]))
   const services = [...new Set(harms.map(({ service }) => byName.get(service)!))]
   const reason = services[0]!.outages?.at(-1)?.reason ?? incident.reason
-  const pools = incidentText(printIncident({ ...incident, services, reason }), titleOf)
+  const pools = formatIncident(toIncidentBody({ ...incident, services, reason }), titleOf)
   const unserved = harms.flatMap(({ kind, clients }) => (kind === 'no_address' ? clients : []))
   return unserved.length === 0 ? pools : `no healthy address for ${formatFirst(unserved, NAMED)}; ${pools}`
 }

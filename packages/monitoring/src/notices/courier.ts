@@ -3,21 +3,21 @@ import type { NotifyTarget } from '@windrose/config'
 import { NoticeRefused, type Server } from '@windrose/core'
 import type { Incident } from '../incidents/incident.ts'
 import { joinIncidents } from '../incidents/join-incidents.ts'
-import type { Page } from '../incidents/records/record.ts'
+import type { RecordedPage } from '../incidents/records/record.ts'
 import { dashboardUrl } from '../status/dashboard-url.ts'
 import { type Alert, harmsIn, topicOf } from './alert.ts'
 import { composeAlerts } from './compose-alerts.ts'
 import { composeNotice, describePart, type Notice, type NoticeContext } from './compose-notice.ts'
 import type { AlertChanges } from './formats/format.ts'
-import { formatOf } from './formats/formats.ts'
+import { receiverFormatOf } from './formats/formats.ts'
 import { hasNoAddress } from './harms.ts'
-import type { Ledger } from './ledger.ts'
+import type { NoticeLedger } from './ledger.ts'
 import { alertsOf } from './open-alerts.ts'
-import { viewOf } from './receiver-view.ts'
-import { formatReceiver, formatTarget, type Receivers } from './receivers/receivers.ts'
+import { receiverViewOf } from './receiver-view.ts'
+import { formatNotifyTarget, formatReceiver, type Receivers } from './receivers/receivers.ts'
 import type { OpenAlert, SentNotice } from './sent-notices.ts'
 import type { Topic } from './topic.ts'
-import { composeShared, type Sharing } from './waits/compose-shared.ts'
+import { composeShared, type PageSharing } from './waits/compose-shared.ts'
 
 /** A notice on its way to one receiver. */
 export interface Delivery {
@@ -32,7 +32,7 @@ export interface Delivery {
   readonly repeated: readonly OpenAlert[]
   readonly ending: readonly OpenAlert[]
   /** Only for a receiver with `page_after`. */
-  readonly sharing: Sharing | undefined
+  readonly sharing: PageSharing | undefined
 }
 
 /** What a notifier takes from other features, and gives to them. */
@@ -43,20 +43,20 @@ export interface Reporting {
   /** The record of an incident, by the id that any server gave it. */
   readonly findIncident: (id: string) => Incident | undefined
   /** Gets each attempt to deliver news, with this server's id of the incident. */
-  readonly onPage: (id: string, page: Page) => void
+  readonly onPage: (id: string, page: RecordedPage) => void
 }
 
 /** Composes the notices that are due, sends them, and records what came of that. */
 export class Courier {
   readonly counts: { sent: number; failed: number } = { sent: 0, failed: 0 }
   readonly #server: Pick<Server, 'served' | 'fleet' | 'log'>
-  readonly #ledger: Ledger
+  readonly #ledger: NoticeLedger
   readonly #reporting: Reporting
   readonly #receivers: Pick<Receivers, 'send'>
 
   constructor(
     server: Pick<Server, 'served' | 'fleet' | 'log'>,
-    ledger: Ledger,
+    ledger: NoticeLedger,
     reporting: Reporting,
     receivers: Pick<Receivers, 'send'>,
   ) {
@@ -71,17 +71,18 @@ export class Courier {
     const { served, fleet, log } = this.#server
     const ledger = this.#ledger
     const { notice, entry, alerts, others } = this.#compose(delivery)
-    const ended = alerts?.ended.map((one) => one.update) ?? []
+    const ended = alerts?.ended.map((resolved) => resolved.update) ?? []
     const { status, text, update, incident } = notice
-    const fields = { target: formatTarget(target), incident: incident.id, status }
+    const fields = { target: formatNotifyTarget(target), incident: incident.id, status }
     const receiver = formatReceiver(target, served.current.compiled.configuration.notify)
     const record = (error: string | null): void => {
-      for (const one of [alert, ...others])
-        this.#reporting.onPage(one.incident.id, { at: fleet.clock.timeMs(), receiver, status, text, error })
+      for (const named of [alert, ...others])
+        this.#reporting.onPage(named.incident.id, { at: fleet.clock.timeMs(), receiver, status, text, error })
     }
     // Not even a crash may lose the attempt.
-    if (formatOf(target).needsEnd) for (const { update } of alerts!.firing) ledger.addAttempt(key, { ...entry, update })
-    const event = formatOf(target).isMail ? this.#identifyMail(delivery, entry, others) : undefined
+    if (receiverFormatOf(target).needsEnd)
+      for (const { update } of alerts!.firing) ledger.addAttempt(key, { ...entry, update })
+    const event = receiverFormatOf(target).isMail ? this.#identifyMail(delivery, entry, others) : undefined
     const attempts = ledger.attemptsOf(key)
     const startedAt = fleet.clock.now()
     topic.isSending = true
@@ -107,7 +108,7 @@ export class Courier {
       if (!isNews) return
       record(null)
       // At a receiver without alerts, the one end covers every attempt, so the old ones need not be kept.
-      const isDone = (one: number): boolean => (alerts ? ended.includes(one) : one > 0 && one < update)
+      const isDone = (number: number): boolean => (alerts ? ended.includes(number) : number > 0 && number < update)
       ledger.addSent(key, entry, status === 'up' ? attempts : attempts.filter(isDone))
       this.counts.sent++
       log.info({ event: 'notification_sent', ...fields }, `notification sent to ${fields.target}: ${text}`)
@@ -159,7 +160,7 @@ export class Courier {
     readonly entry: Omit<SentNotice, 'at'>
   } {
     const { served, fleet } = this.#server
-    const { keepsAlerts } = formatOf(target)
+    const { keepsAlerts } = receiverFormatOf(target)
     const sent = this.#ledger.current[key]
     // An incident keeps the id of its first notice, whichever server sends the next.
     const isEnd = isNews && alert.incident.upAt !== undefined
@@ -176,12 +177,12 @@ export class Courier {
     const update = first === undefined ? 0 : (first.update ?? 0) + Number(news.length > 0)
     const isFailover = alert.kind === 'site_down' && news.length > 0 && !hasNoAddress(news)
     const isMinor = (isFailover && target.failovers === 'ticket') || sharing?.weighed?.isTicket === true
-    const open = [...new Set([...alertsOf(first).map((one) => one.update), ...(news.length > 0 ? [update] : [])])]
+    const open = [...new Set([...alertsOf(first).map((opened) => opened.update), ...(news.length > 0 ? [update] : [])])]
     const tickets = open.filter(
-      (one) => first?.tickets?.includes(one) || (one === update && news.length > 0 && isMinor),
+      (number) => first?.tickets?.includes(number) || (number === update && news.length > 0 && isMinor),
     )
     // An end or a repetition takes the route of the worst open alert.
-    const isTicket = (news.length > 0 ? [update] : open).every((one) => tickets.includes(one))
+    const isTicket = (news.length > 0 ? [update] : open).every((number) => tickets.includes(number))
     const titleOf = (site: string): string => sites.find(({ name }) => name === site)?.title ?? site
     const shared =
       sharing &&
@@ -239,7 +240,7 @@ export class Courier {
     const incident =
       upAt === undefined || !sent?.id || sent.id === id ? undefined : this.#reporting.findIncident(sent.id)
     const { configuration } = this.#server.served.current.compiled
-    const earlier = viewOf(target, incident && { ...alert, incident }, configuration, {
+    const earlier = receiverViewOf(target, incident && { ...alert, incident }, configuration, {
       followed: undefined,
       sent,
     })?.incident
@@ -254,7 +255,7 @@ function retryDelay({ target, topic, alert, isNews }: Delivery): number {
   // A later attempt would get through just when the network is repaired.
   if (isNews && alert.kind === 'cut_off' && alert.incident.upAt === undefined) return Number.POSITIVE_INFINITY
   const delayMs = FIRST_DELAY_MS * 2 ** topic.failures
-  const { forgetsAlerts, repeatMs } = formatOf(target)
+  const { forgetsAlerts, repeatMs } = receiverFormatOf(target)
   if (forgetsAlerts && (!isNews || alert.incident.upAt === undefined)) return Math.min(delayMs, repeatMs)
   return Math.min(delayMs, LAST_DELAY_MS)
 }

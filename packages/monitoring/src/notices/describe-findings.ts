@@ -8,9 +8,10 @@ export function describeFindings(alert: Required<Alert>, titleOf: (site: string)
   const title = titleOf(subject)
   const isOver = incident.upAt !== undefined
   const problem = `problem ${kind}${subject && ` of ${subject}`}`
-  if (!isOver && findings.every((one) => one.isOver)) return `${problem} is flapping, and is absent at the moment`
+  if (!isOver && findings.every((finding) => finding.isOver))
+    return `${problem} is flapping, and is absent at the moment`
   const messages = distinct(findings.map(({ message }) => message))
-  const unserved = distinct(findings.flatMap((one) => (one.kind === 'no_address' ? one.clients : [])))
+  const unserved = distinct(findings.flatMap((finding) => (finding.kind === 'no_address' ? finding.clients : [])))
   switch (kind) {
     case 'site_down':
       return `no server sees the failure at site ${title} any more`

@@ -10,7 +10,7 @@ function open(target = HOOK, names = ['sin']) {
   const server = servers[0]
   const world = Object.assign(new World(), { target })
   const findings = new Findings(server.fleet, 'sin/sin')
-  for (const one of servers) one.see('up', 'up')
+  for (const member of servers) member.see('up', 'up')
   const pass = async (seconds, running = servers) => {
     for (let i = 0; i < seconds; i += 2) {
       await passTogether(2, ...running)

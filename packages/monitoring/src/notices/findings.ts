@@ -5,7 +5,7 @@ import { minOf, SILENCE_MS } from '@windrose/system'
 import { parsePoolId } from '@windrose/text'
 import type { Alarm } from '../alarm/describe-alarms.ts'
 import type { Incident } from '../incidents/incident.ts'
-import { AlarmFindings, type Found } from './alarm-findings.ts'
+import { AlarmFindings, type KindedFinding } from './alarm-findings.ts'
 import { type Finding, topicOf } from './alert.ts'
 import { harmKey, harmsOf, unreliableKey } from './harms.ts'
 import { findPlannedWork, type Listener } from './planned-work.ts'
@@ -57,41 +57,48 @@ export class Findings {
     const isolated = { kind: 'isolated', subject: fleet.vantage } as const
     this.#isolation.set(
       'isolated',
-      unreached.slice(0, 1).map((one) => ({ ...one, ...isolated, level: 'error' })),
+      unreached.slice(0, 1).map((finding) => ({ ...finding, ...isolated, level: 'error' })),
     )
     this.#isolation.passDelays(() => true)
     const isDue = this.#isolation.isDue('isolated', isolated.subject)
     if (unreached.length > 0)
       topics.set(
         topicOf(isolated),
-        unreached.map((one) => ({ ...one, isDue })),
+        unreached.map((finding) => ({ ...finding, isDue })),
       )
     return topics
   }
 
   /** The problems of the alarm are left out: its own list names the clients. */
-  #ofProblems(notes: readonly Note[]): readonly Found[] {
+  #ofProblems(notes: readonly Note[]): readonly KindedFinding[] {
     const { problems, outages } = this.#fleet
     const announced = outages.all
     const isAnnounced = ({ about }: Problem | Note): boolean =>
-      about.services?.every((one) => announced.has(one)) === true
+      about.services?.every((service) => announced.has(service)) === true
     // An announced outage ends its pages. Its tickets stay open, but there are no new ones.
-    const isSent = (one: Problem | Note): boolean => {
-      const { severity, sentTo } = KINDS[one.kind]
-      const isAlarm = one.kind === 'answers_failing' || one.kind === 'requests_failing'
-      return sentTo !== 'none' && (severity === 'ticket' || (!isAlarm && !isAnnounced(one)))
+    const isSent = (problem: Problem | Note): boolean => {
+      const { severity, sentTo } = KINDS[problem.kind]
+      const isAlarm = problem.kind === 'answers_failing' || problem.kind === 'requests_failing'
+      return sentTo !== 'none' && (severity === 'ticket' || (!isAlarm && !isAnnounced(problem)))
     }
     const planned: ReadonlySet<Problem | Note> = findPlannedWork(this.#fleet, this.#listeners())
-    const isReason = (one: Problem | Note): boolean => isSent(one) && !one.isSymptom && !planned.has(one)
+    const isReason = (problem: Problem | Note): boolean =>
+      isSent(problem) && !problem.isSymptom && !planned.has(problem)
     const byKind = Map.groupBy(notes.filter(isReason), ({ kind }) => kind)
     for (const kind of NOTE_KINDS)
-      this.#notes.set(kind, byKind.get(kind)?.map((one) => ({ ...one, level: 'warn' })) ?? [])
+      this.#notes.set(kind, byKind.get(kind)?.map((problem) => ({ ...problem, level: 'warn' })) ?? [])
     for (const list of [problems, this.#notes]) list.passDelays(isReason)
     const keyOfPool = this.#keysOfUnreliable()
-    return [...problems.all, ...notes].filter(isSent).map((one) => {
-      const isDue = 'since' in one ? problems.isDue(one.kind, one.subject) : this.#notes.isDue(one.kind, one.subject)
-      const finding = ofProblem(one, this.#server, isDue && isReason(one) && !isAnnounced(one))
-      return { kind: one.kind, finding: one.kind === 'pool_unreliable' ? { ...finding, key: keyOfPool(one) } : finding }
+    return [...problems.all, ...notes].filter(isSent).map((problem) => {
+      const isDue =
+        'since' in problem
+          ? problems.isDue(problem.kind, problem.subject)
+          : this.#notes.isDue(problem.kind, problem.subject)
+      const finding = ofProblem(problem, this.#server, isDue && isReason(problem) && !isAnnounced(problem))
+      return {
+        kind: problem.kind,
+        finding: problem.kind === 'pool_unreliable' ? { ...finding, key: keyOfPool(problem) } : finding,
+      }
     })
   }
 
@@ -100,12 +107,17 @@ export class Findings {
     const all = problems.all.filter(({ kind }) => kind === 'pool_unreliable')
     const stuckAt = ({ subject, level }: Problem): number | undefined =>
       this.#stuckAt.get(subject) ?? (level === 'error' ? clock.timeMs() : undefined)
-    this.#stuckAt = new Map(all.map((one) => [one.subject, stuckAt(one)]))
+    this.#stuckAt = new Map(all.map((problem) => [problem.subject, stuckAt(problem)]))
     const siteOf = ({ subject }: Problem): string => parsePoolId(subject).site
     const firstAt = new Map(
       [...Map.groupBy(all, siteOf)].map(([site, some]) => [site, minOf(some.map(({ since }) => since))]),
     )
-    return (one) => unreliableKey(one.subject, siteOf(one), (stuckAt(one) ?? one.since) - firstAt.get(siteOf(one))!)
+    return (problem) =>
+      unreliableKey(
+        problem.subject,
+        siteOf(problem),
+        (stuckAt(problem) ?? problem.since) - firstAt.get(siteOf(problem))!,
+      )
   }
 }
 

@@ -54,7 +54,7 @@ export class Firing {
       .filter(({ kind, ageMs }) => kind === 'server' && ageMs < ABANDONED_MS)
       .map((peer) => this.#part.of(peer.key) ?? readSeen([]))
     const mayDiffer = ({ receivers: theirs }: Seen): boolean =>
-      !theirs.includes(receiverIn(key)) && theirs.some((one) => !receivers.includes(one))
+      !theirs.includes(receiverIn(key)) && theirs.some((name) => !receivers.includes(name))
     if (others.some((seen) => seen.harms === undefined || mayDiffer(seen))) return undefined
     return others.map(({ harms }) => harms![key]).flatMap((keys) => (typeof keys === 'string' ? keys.split(' ') : []))
   }

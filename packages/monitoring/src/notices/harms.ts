@@ -1,7 +1,7 @@
 import { hash } from 'node:crypto'
 import { minOf } from '@windrose/system'
 import type { HurtService, Incident } from '../incidents/incident.ts'
-import { isOngoing, type Period } from '../incidents/periods.ts'
+import { type IncidentPeriod, isOngoing } from '../incidents/periods.ts'
 
 /** The worst first. A pool that is `down` is also `partial`, so that its recovery, one endpoint after the other, is no news. */
 export const HARM_KINDS = ['no_address', 'down', 'partial'] as const
@@ -29,7 +29,7 @@ export interface Harm {
 export function harmsOf({ services }: Incident): readonly Harm[] {
   if (!KNOWN.has(services)) {
     const unreliable = services.flatMap(({ outages = [] }) =>
-      outages.filter((one) => one.isUnreliable && isOngoing(one)),
+      outages.filter((outage) => outage.isUnreliable && isOngoing(outage)),
     )
     const firstAt = minOf(unreliable.map(({ seenAt }) => seenAt))
     KNOWN.set(
@@ -62,7 +62,7 @@ const TOGETHER_MS = 600_000
 const KNOWN = new WeakMap<Incident['services'], readonly Harm[]>()
 
 function harmsTo({ service, outages = [], unserved = [] }: HurtService, firstUnreliableAt: number): readonly Harm[] {
-  const harm = (kind: Harm['kind'], period: Period, clients = service, group = ''): Harm => {
+  const harm = (kind: Harm['kind'], period: IncidentPeriod, clients = service, group = ''): Harm => {
     return {
       key: harmKey(service, kind, group),
       kind,
@@ -80,8 +80,8 @@ function harmsTo({ service, outages = [], unserved = [] }: HurtService, firstUnr
     isUnreliable: true,
   }
   return [
-    ...unserved.flatMap((one) =>
-      one.isCause ? one.groups.map((group) => harm('no_address', one, one.clients, group)) : [],
+    ...unserved.flatMap((period) =>
+      period.isCause ? period.groups.map((group) => harm('no_address', period, period.clients, group)) : [],
     ),
     ...(last === undefined
       ? []

@@ -1,6 +1,6 @@
 import { Value } from '@windrose/system'
 import { keepLedger } from './keep-ledger.ts'
-import { Ledger } from './ledger.ts'
+import { NoticeLedger } from './ledger.ts'
 
 const IN_FILE = { '05941a10/fra': { status: 'down', at: 2 } }
 const IN_HISTORY = { '05941a10/iad': { status: 'down', at: 1 } }
@@ -14,7 +14,7 @@ test.each([
   const file = { load: () => content, save: async (next) => saved.push(next()) }
   const server = { stateFile: () => file, lifecycle: { ownsState: new Value(true) } }
   const history = { files: { newest: async (kind) => (kind === 'told' ? [{ kind, at: 1, told: IN_HISTORY }] : []) } }
-  const ledger = new Ledger({ parts: { share: () => ({ publish: () => undefined }) } })
+  const ledger = new NoticeLedger({ parts: { share: () => ({ publish: () => undefined }) } })
   ledger.learn(await keepLedger(server, history, ledger))
   expect([ledger.current, saved.at(-1)]).toEqual([expected, { told: expected }])
 })

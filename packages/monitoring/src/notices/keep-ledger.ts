@@ -1,11 +1,11 @@
 import type { Server } from '@windrose/core'
 import type { History } from '@windrose/history'
 import { readLedgerOfHistory } from '@windrose/migrations'
-import type { Ledger } from './ledger.ts'
+import type { NoticeLedger } from './ledger.ts'
 import { readSentNotices, type SentNotices } from './sent-notices.ts'
 
 /** Carries the ledger over a restart, in `notices.json`. If that has no entries, it resolves to those in the history. */
-export async function keepLedger(server: Server, history: History, ledger: Ledger): Promise<SentNotices> {
+export async function keepLedger(server: Server, history: History, ledger: NoticeLedger): Promise<SentNotices> {
   const { lifecycle, log } = server
   const file = server.stateFile('notices.json')
   ledger.learn(readSentNotices(file.load(log)?.['told']))

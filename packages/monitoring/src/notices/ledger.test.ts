@@ -1,9 +1,9 @@
 import { ALERTMANAGER, HOOK, World } from '../testing/paging-world.ts'
 import { ENDS_MAX } from './ledger.ts'
-import { nameOf } from './receivers/receivers.ts'
+import { receiverName } from './receivers/receivers.ts'
 
 const PAGERDUTY = { ...HOOK, format: 'pagerduty' }
-const KEY = `${nameOf(PAGERDUTY)}/fra`
+const KEY = `${receiverName(PAGERDUTY)}/fra`
 let world: World
 beforeEach(() => {
   world = Object.assign(new World(), { target: PAGERDUTY })
@@ -108,13 +108,13 @@ test('an attempted alert is resolved although another server has recorded an end
   world.sent.set('old', { [KEY]: { status: 'up', at: world.time } })
   world.up()
   await world.pass(10)
-  expect(world.events.map((one) => one.event_action)).toEqual(['trigger', 'resolve'])
+  expect(world.events.map((event) => event.event_action)).toEqual(['trigger', 'resolve'])
   expect(openAlerts()).toBe(0)
 })
 
 test('a failover that worked is a ticket if the receiver asks, and stays one beside a later page', async () => {
-  ;[world.target, ...world.otherTargets] = [HOOK, PAGERDUTY, ALERTMANAGER].map((one) => ({
-    ...one,
+  ;[world.target, ...world.otherTargets] = [HOOK, PAGERDUTY, ALERTMANAGER].map((receiver) => ({
+    ...receiver,
     failovers: 'ticket',
   }))
   world.down()

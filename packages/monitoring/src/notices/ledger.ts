@@ -1,5 +1,5 @@
 import type { Fleet, SharedPart } from '@windrose/fleet'
-import { LastResult, Value } from '@windrose/system'
+import { Memo, Value } from '@windrose/system'
 import { withoutAlerts } from './open-alerts.ts'
 import { NAME_LENGTH } from './receivers/receivers.ts'
 import { readSentNotices, type SentNotice, type SentNotices } from './sent-notices.ts'
@@ -10,7 +10,7 @@ import { readSentNotices, type SentNotice, type SentNotices } from './sent-notic
  * An attempt has an entry of its own, `RECEIVER/attempt:UPDATE:TOPIC`, which only an end replaces. So it outlives a lost response, and a
  * later notice from the other side of a split (A7).
  */
-export class Ledger extends Value<SentNotices> {
+export class NoticeLedger extends Value<SentNotices> {
   readonly #fleet: Fleet
   readonly #part: SharedPart<SentNotices>
   readonly #heard = new WeakSet<SentNotices>()
@@ -100,7 +100,7 @@ export class Ledger extends Value<SentNotices> {
 
 type Entry = readonly [key: string, SentNotice]
 
-const OPEN = new LastResult<ReadonlyMap<string, readonly Entry[]>>()
+const OPEN = new Memo<ReadonlyMap<string, readonly Entry[]>>()
 
 /** The name of the receiver in a key of the ledger. */
 export function receiverIn(key: string): string {

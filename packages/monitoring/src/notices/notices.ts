@@ -7,7 +7,7 @@ import { respondsWithErrors } from '../incidents/error-responses.ts'
 import type { IncidentTracker } from '../incidents/incident-tracker.ts'
 import type { IncidentRecorder } from '../incidents/records/incident-recorder.ts'
 import { dnsAddresses } from '../status/dashboard-url.ts'
-import type { Status } from '../status/status.ts'
+import type { StatusFeature } from '../status/status.ts'
 import { readTopic } from './alert.ts'
 import { ALERT_METRICS } from './alert-metrics.ts'
 import { AlertWatch } from './alert-watch.ts'
@@ -35,7 +35,7 @@ export function startNotices(
     readonly recorder: IncidentRecorder
     readonly alarms: Source<readonly Alarm[]>
     readonly history: History
-    readonly status: Status
+    readonly status: StatusFeature
   },
 ): Notifier {
   const receivers = startReceivers(server)
@@ -71,7 +71,7 @@ export function startNotices(
 /** A symptom only keeps a ticket open. During a large outage there are thousands, so they are skipped unless there is one. */
 function chooseNotes({ notes }: Server, { sent }: Notifier): readonly Note[] {
   const open = new Set(
-    [...sent.openTopics.values()].flatMap((topics) => [...topics].map((one) => readTopic(one)?.kind)),
+    [...sent.openTopics.values()].flatMap((topics) => [...topics].map((topic) => readTopic(topic)?.kind)),
   )
   return notes.tickets.filter(({ kind, isSymptom }) => !isSymptom || open.has(kind))
 }

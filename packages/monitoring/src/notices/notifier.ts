@@ -7,14 +7,14 @@ import { type Alert, emptyIncident, type Finding, harmsIn, readTopic } from './a
 import type { AlertWatch } from './alert-watch.ts'
 import { Courier, type Reporting } from './courier.ts'
 import { ABANDONED_MS, Firing } from './firing.ts'
-import { formatOf } from './formats/formats.ts'
-import { Ledger } from './ledger.ts'
-import { keysOf } from './open-alerts.ts'
-import { followFindings, receivesFinding, viewOf } from './receiver-view.ts'
-import { nameOf, type Receivers } from './receivers/receivers.ts'
-import { type Draft, type Sender, sendNow } from './send-now.ts'
+import { receiverFormatOf } from './formats/formats.ts'
+import { NoticeLedger } from './ledger.ts'
+import { harmKeysOf } from './open-alerts.ts'
+import { followFindings, receiverViewOf, receivesFinding } from './receiver-view.ts'
+import { type Receivers, receiverName } from './receivers/receivers.ts'
+import { type NoticeDraft, type NoticeSender, sendNow } from './send-now.ts'
 import type { OpenAlert, SentNotice, SentNotices } from './sent-notices.ts'
-import { statusOf, Topic } from './topic.ts'
+import { noticeStatusOf, Topic } from './topic.ts'
 import type { RecentPage } from './waits/claimed-harms.ts'
 import { findRecentPages, sharesPages, Waits } from './waits/waits.ts'
 
@@ -30,7 +30,7 @@ interface Channel {
   readonly siblings: Map<string, Topic>
   readonly sent: SentNotice | undefined
   readonly pages: readonly RecentPage[]
-  readonly sender: Sender
+  readonly sender: NoticeSender
 }
 
 /**
@@ -41,7 +41,7 @@ interface Channel {
  * `page_after`, they take turns for new harm there too.
  */
 export class Notifier {
-  readonly sent: Ledger
+  readonly sent: NoticeLedger
   /** When `pollFindings` last ran to its end, in milliseconds of LivedClock. */
   polledAt: number = Number.NEGATIVE_INFINITY
   readonly #server: Pick<Server, 'id' | 'served' | 'fleet' | 'log'>
@@ -62,7 +62,7 @@ export class Notifier {
   ) {
     this.#server = server
     this.#alerts = alerts
-    this.sent = new Ledger(server.fleet)
+    this.sent = new NoticeLedger(server.fleet)
     this.#courier = new Courier(server, this.sent, reporting, receivers)
     this.#firing = new Firing(server.fleet)
     this.#waits = new Waits(server, alerts)
@@ -85,7 +85,7 @@ export class Notifier {
     const alerts = this.#alerts.poll(incidents)
     for (const channel of this.#channels(() => alerts.keys(), true)) {
       const told = { followed: channel.topic.alert?.incident, sent: channel.sent }
-      const view = viewOf(channel.target, alerts.get(channel.name), this.#configuration, told)
+      const view = receiverViewOf(channel.target, alerts.get(channel.name), this.#configuration, told)
       this.#step(channel, this.#waits.keepsView(channel, view) ? undefined : view)
     }
     this.#publishFiring()
@@ -110,7 +110,7 @@ export class Notifier {
 
   /** Whether a receiver has refused a notice of this server, which no other server has delivered since. */
   isRetrying(target: NotifyTarget): boolean {
-    const topics = [...(this.#topics.get(nameOf(target))?.values() ?? [])]
+    const topics = [...(this.#topics.get(receiverName(target))?.values() ?? [])]
     return topics.some(({ failures, isPending, nextAt }) => failures > 0 && isPending && Number.isFinite(nextAt))
   }
 
@@ -126,10 +126,10 @@ export class Notifier {
   /** The topics about sites, or all others: the `present` ones, the open ones, and those that this server still follows. */
   *#channels(present: (target: NotifyTarget) => Iterable<string>, isAboutSites: boolean): Generator<Channel> {
     this.sent.hear()
-    const receivers = new Map(this.#configuration.notify.map((target) => [nameOf(target), target]))
+    const receivers = new Map(this.#configuration.notify.map((target) => [receiverName(target), target]))
     this.#topics = new Map(receivers.keys().map((receiver) => [receiver, this.#topics.get(receiver) ?? new Map()]))
     const { openTopics } = this.sent
-    let sender: Sender | undefined
+    let sender: NoticeSender | undefined
     for (const [receiver, target] of receivers) {
       const siblings = this.#topics.get(receiver)!
       const sentOf = (name: string): SentNotice | undefined => this.sent.current[`${receiver}/${name}`]
@@ -157,13 +157,13 @@ export class Notifier {
         (other) => other !== topic && sameAs.some((key) => other?.harms.covers(key, sender.now, isAverage)),
       )
     const isTold = (key: string): boolean => topic.isOpen(sent) && topic.harms.isKnown(key)
-    const own = findings.filter((one) => receivesFinding(target, about.kind, one, this.#configuration))
-    const chosen = new Set(own.filter((one) => isTold(one.key) || (one.isDue && !isCovered(one))))
+    const own = findings.filter((finding) => receivesFinding(target, about.kind, finding, this.#configuration))
+    const chosen = new Set(own.filter((finding) => isTold(finding.key) || (finding.isDue && !isCovered(finding))))
     const keys = new Set(chosen.values().map(({ key }) => key))
     // Another page has these clients, so they are no news. But the end of this one would say that they are served.
-    const parts = own.flatMap((one) => {
-      const key = one.partOf
-      return key !== undefined && !chosen.has(one) && !keys.has(key) && isTold(key) ? { ...one, key } : []
+    const parts = own.flatMap((finding) => {
+      const key = finding.partOf
+      return key !== undefined && !chosen.has(finding) && !keys.has(key) && isTold(key) ? { ...finding, key } : []
     })
     return [...chosen, ...parts]
   }
@@ -173,7 +173,7 @@ export class Notifier {
     if (!topic.isOpen(sent) || !sent.isOwn || topic.isSending) return
     const harms = sent.harms
       ?.split(' ')
-      .filter((one) => topic.harms.isKnown(one))
+      .filter((harmKey) => topic.harms.isKnown(harmKey))
       .join(' ')
     if (harms && harms !== sent.harms) this.sent.learn({ [key]: { ...sent, harms, at: sent.at + 1 } })
   }
@@ -194,7 +194,7 @@ export class Notifier {
       unresolved: this.sent.unresolved(key),
       firesElsewhere: this.#firing.isElsewhere(key) || mayLookDown(sender, about),
     })
-    const { keepsAlerts, mergesAlerts, forgetsAlerts, isMail } = formatOf(target)
+    const { keepsAlerts, mergesAlerts, forgetsAlerts, isMail } = receiverFormatOf(target)
     if (keepsAlerts) this.#review(channel)
     if (isMail) topic.awaitOther(this.#firing.isSentElsewhere(key), sender)
     if (now < topic.nextAt) return
@@ -223,7 +223,7 @@ export class Notifier {
   #review({ target, key, about, topic, sent, sender }: Channel): void {
     const knowsEnd = (keys: readonly string[]): boolean => {
       const witnessed = new Set(topic.alert && harmsIn(topic.alert).map((harm) => harm.key))
-      const harms = keys.filter((one) => !witnessed.has(one)).join(' ')
+      const harms = keys.filter((harmKey) => !witnessed.has(harmKey)).join(' ')
       return harms === '' || this.#alerts.knowsEnd(about, { ...sent!, harms })
     }
     const sight = {
@@ -237,7 +237,7 @@ export class Notifier {
     topic.review.see(
       topic.isOpen(sent) ? sent : undefined,
       sight,
-      formatOf(target).mergesAlerts ? { ...sender, rank: 0 } : sender,
+      receiverFormatOf(target).mergesAlerts ? { ...sender, rank: 0 } : sender,
     )
   }
 
@@ -251,7 +251,7 @@ export class Notifier {
     const harm = {
       since: sender.now - topic.harms.waitedMsOf(topic.harms.news),
       toldAt: topic.isOpen(sent) ? topic.toldAt : Number.NEGATIVE_INFINITY,
-      hasMoves: incident.services.every((one) => one.moved !== undefined || one.now === 'over'),
+      hasMoves: incident.services.every((hurt) => hurt.moved !== undefined || hurt.now === 'over'),
       grounds: this.#alerts.groundsOf(alert, topic.harms.news),
     }
     return { alert, change: this.#waits.delay(channel, { kind: 'harm', ...harm }) }
@@ -272,8 +272,8 @@ export class Notifier {
   #needsRepetition(channel: Channel, alert: Alert): boolean {
     const { target, topic, sent } = channel
     const { now } = channel.sender
-    if (sent?.status !== statusOf(alert.incident)) return false
-    const { forgetsAlerts, repeatMs } = formatOf(target)
+    if (sent?.status !== noticeStatusOf(alert.incident)) return false
+    const { forgetsAlerts, repeatMs } = receiverFormatOf(target)
     // A repetition at once would replace the text of a shared page before this server has found what shares it.
     const sentAt = sent.pages === undefined ? topic.sentAt : Math.max(topic.sentAt, topic.toldAt)
     if (forgetsAlerts)
@@ -291,7 +291,10 @@ export class Notifier {
     const present = new Set(harmsIn(alert).flatMap((harm) => (harm.isOver ? [] : harm.key)))
     return (
       topic.review.lasting
-        .filter((one) => !sent?.tickets?.includes(one.update) && keysOf(one).some((harm) => present.has(harm)))
+        .filter(
+          (lasting) =>
+            !sent?.tickets?.includes(lasting.update) && harmKeysOf(lasting).some((harm) => present.has(harm)),
+        )
         // `alertsOf` has only inferred an alert without a text. Unless it was attempted, the receiver may not have it open.
         .filter(({ update, text }) => text !== undefined || this.sent.attemptsOf(key).includes(update))
     )
@@ -312,7 +315,7 @@ export class Notifier {
       ),
     )
     const sending = this.#configuration.notify.flatMap((target) => {
-      const receiver = nameOf(target)
+      const receiver = receiverName(target)
       return listMailed(target, this.#topics.get(receiver)).map((name) => `${receiver}/${name}`)
     })
     this.#firing.publish(lacksContact(this.#server.fleet.contact) ? [] : keys, Object.fromEntries(harms), sending)
@@ -321,7 +324,7 @@ export class Notifier {
 
 /** The topics of a receiver whose mail is on its way, and those whose news such a mail may name. */
 function listMailed(target: NotifyTarget, topics: ReadonlyMap<string, Topic> = new Map()): readonly string[] {
-  if (!formatOf(target).isMail) return []
+  if (!receiverFormatOf(target).isMail) return []
   const mailed = new Set(topics.values().filter(({ isSending, hasStalled }) => isSending && !hasStalled))
   const isShared = mailed.values().some(({ isSharing }) => isSharing)
   const mayBeNamed = ({ alert, harms }: Topic): boolean =>
@@ -329,17 +332,20 @@ function listMailed(target: NotifyTarget, topics: ReadonlyMap<string, Topic> = n
   return [...topics].flatMap(([name, topic]) => (mailed.has(topic) || mayBeNamed(topic) ? name : []))
 }
 
-interface Changed extends Pick<Draft, 'change'> {
+interface Changed extends Pick<NoticeDraft, 'change'> {
   readonly alert: Alert
 }
 
 /** The majority that a server does not hear may not reach its site either. It then relies on the page of that site. */
-function mayLookDown({ isInMinority, isOnlyServer, vantage }: Sender, { kind, subject }: Channel['about']): boolean {
+function mayLookDown(
+  { isInMinority, isOnlyServer, vantage }: NoticeSender,
+  { kind, subject }: Channel['about'],
+): boolean {
   return isInMinority && !isOnlyServer && kind === 'site_down' && subject === vantage
 }
 
 /** Whether the checks of a server have caught up with its start, and with the end of a cut. */
-function isSettled({ now, contact, recoveryMs }: Sender, kind: Alert['kind']): boolean {
+function isSettled({ now, contact, recoveryMs }: NoticeSender, kind: Alert['kind']): boolean {
   return !isNotFoundYet(kind, now) && now >= Math.max(0, contact.lastCut.to) + recoveryMs
 }
 

@@ -2,7 +2,7 @@ import assert from 'node:assert'
 import fc from 'fast-check'
 import { ALERTMANAGER, failed, HOOK, SECOND, World } from '../testing/paging-world.ts'
 import { Firing } from './firing.ts'
-import { addAlert, keysIn } from './open-alerts.ts'
+import { addAlert, harmKeysIn } from './open-alerts.ts'
 import { readSentNotices } from './sent-notices.ts'
 
 const PAGERDUTY = { ...HOOK, format: 'pagerduty' }
@@ -259,20 +259,20 @@ test('however many updates come, ten alerts at most are open, and each harm is i
       )
       assert.equal(open.length, Math.min(areTickets.length, 10))
       for (const [harm, isTicket] of areTickets.entries())
-        assert(keysIn(open.filter(({ update }) => areTickets[update] === isTicket)).has(`${harm}`))
+        assert(harmKeysIn(open.filter(({ update }) => areTickets[update] === isTicket)).has(`${harm}`))
     }),
   )
 })
 
 test('a server with too many harms lists only its topics, and no list of another server does damage', async () => {
   let body: unknown
-  const share = (_, { read }) => ({ publish: (one) => (body = one), of: () => read(body) })
+  const share = (_, { read }) => ({ publish: (published) => (body = published), of: () => read(body) })
   const firing = new Firing({ parts: { share }, peers: [{ kind: 'server', isAlive: true, ageMs: 0 }] })
   firing.publish(['a'], { a: '12345678 '.repeat(200_001) })
   expect([firing.isElsewhere('a'), firing.harmsElsewhere('a', ['a'])]).toEqual([true, undefined])
   await fc.assert(
-    fc.property(fc.oneof(fc.jsonValue(), fc.tuple(fc.record({ a: fc.jsonValue() }))), (one) => {
-      body = one
+    fc.property(fc.oneof(fc.jsonValue(), fc.tuple(fc.record({ a: fc.jsonValue() }))), (published) => {
+      body = published
       return (firing.harmsElsewhere('a', ['a']) ?? []).every((key) => typeof key === 'string')
     }),
   )

@@ -2,7 +2,7 @@
  * A change of an open alert wakes nobody, so each update is an alert of its own at PagerDuty and Alertmanager. This file says which
  * harms each of these alerts stands for, and when it is over (A7).
  */
-import { LastResult } from '@windrose/system'
+import { Memo } from '@windrose/system'
 import type { OpenAlert, SentNotice } from './sent-notices.ts'
 
 /** The alerts that were open after a notice, or that an end has resolved. The oldest comes first. */
@@ -15,13 +15,13 @@ export function alertsOf(sent: Omit<SentNotice, 'at'> | undefined): readonly Ope
 }
 
 /** The keys of all harms that these alerts stand for. */
-export function keysIn(alerts: readonly OpenAlert[]): ReadonlySet<string> {
-  return KEYS.of(alerts, [], () => new Set(alerts.flatMap(keysOf)))
+export function harmKeysIn(alerts: readonly OpenAlert[]): ReadonlySet<string> {
+  return KEYS.of(alerts, [], () => new Set(alerts.flatMap(harmKeysOf)))
 }
 
-const KEYS = new LastResult<ReadonlySet<string>>()
+const KEYS = new Memo<ReadonlySet<string>>()
 
-export function keysOf({ harms }: OpenAlert): readonly string[] {
+export function harmKeysOf({ harms }: OpenAlert): readonly string[] {
   return harms === '' ? [] : harms.split(' ')
 }
 
@@ -34,11 +34,14 @@ export function addAlert(
   const all = [...before, added]
   if (all.length <= OPEN_MAX) return { open: all, displaced: [] }
   const heirOf = ({ update }: OpenAlert): OpenAlert =>
-    all.find((one) => tickets.includes(one.update) === tickets.includes(update))!
-  const displaced = all.find((one) => heirOf(one) !== one)!
+    all.find((candidate) => tickets.includes(candidate.update) === tickets.includes(update))!
+  const displaced = all.find((candidate) => heirOf(candidate) !== candidate)!
   const heir = heirOf(displaced)
-  const joined = { ...heir, harms: [...keysIn([heir, displaced])].join(' ') }
-  return { open: all.filter((one) => one !== displaced).with(all.indexOf(heir), joined), displaced: [displaced] }
+  const joined = { ...heir, harms: [...harmKeysIn([heir, displaced])].join(' ') }
+  return {
+    open: all.filter((candidate) => candidate !== displaced).with(all.indexOf(heir), joined),
+    displaced: [displaced],
+  }
 }
 
 /**
@@ -55,11 +58,11 @@ export function findOver(
   // The last alerts end with their incident, whose notice says how it has ended.
   if (lasting.size === 0) return []
   // A harm without an alert is about to get one. Until then it may be in any: the sides of a split give one number to different harms.
-  const told = keysIn(open)
+  const told = harmKeysIn(open)
   if (lasting.values().some((key) => !told.has(key) && !shared?.has(key))) return []
-  const unconfirmed = attempts.filter((update) => !open.some((one) => one.update === update))
+  const unconfirmed = attempts.filter((update) => !open.some((alert) => alert.update === update))
   return [
-    ...open.filter((one) => !keysOf(one).some((key) => lasting.has(key))),
+    ...open.filter((alert) => !harmKeysOf(alert).some((key) => lasting.has(key))),
     ...unconfirmed.map((update) => ({ update, harms: '' })),
   ]
 }
@@ -67,7 +70,7 @@ export function findOver(
 /** The entry of a notice after some of its alerts were resolved. */
 export function withoutAlerts(sent: SentNotice, updates: readonly number[]): SentNotice {
   const alerts = alertsOf(sent).filter(({ update }) => !updates.includes(update))
-  const harms = (sent.harms ?? '').split(' ').filter((key) => keysIn(alerts).has(key))
+  const harms = (sent.harms ?? '').split(' ').filter((key) => harmKeysIn(alerts).has(key))
   return { ...sent, alerts, harms: harms.join(' ') }
 }
 

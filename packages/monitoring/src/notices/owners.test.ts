@@ -31,12 +31,12 @@ beforeEach(async () => {
 })
 afterEach(() => teams.close())
 
-const told = (kind) => [...new Set(sent.flatMap((one) => (one.kind === kind ? one.to : [])))].sort().join(' ')
+const told = (kind) => [...new Set(sent.flatMap((notice) => (notice.kind === kind ? notice.to : [])))].sort().join(' ')
 const seeing = (kind) =>
   ['mail', 'shop']
     .filter((team) => {
       const { problems, notes } = server.status.summary('', team)
-      return [...problems, ...notes].some((one) => one.kind === kind)
+      return [...problems, ...notes].some((problem) => problem.kind === kind)
     })
     .join(' ')
 
@@ -100,7 +100,7 @@ function report(rows) {
   for (const kind of PROBLEM_KINDS)
     server.fleet.problems.set(
       kind,
-      problems.filter((one) => one.kind === kind),
+      problems.filter((problem) => problem.kind === kind),
     )
   server.fleet.problems.set = () => {}
   for (const note of all.filter(({ kind }) => NOTE_KINDS.includes(kind))) server.notes.add(note.kind, () => [note])
@@ -114,7 +114,7 @@ test('each kind of problem and note reaches the platform and the team that owns 
   const now = server.fleet.clock.now.bind(server.fleet.clock)
   server.fleet.clock.now = () => now() + 3_600_000
   await clock.advance(60_000)
-  expect(OWNERS.map((one) => ({ ...one, told: told(one.kind), seeing: seeing(one.kind) }))).toEqual(OWNERS)
+  expect(OWNERS.map((owner) => ({ ...owner, told: told(owner.kind), seeing: seeing(owner.kind) }))).toEqual(OWNERS)
   expect(sent.filter(({ kind, severity }) => severity !== KINDS[kind].severity)).toEqual([])
 })
 

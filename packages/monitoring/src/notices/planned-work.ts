@@ -25,7 +25,7 @@ export function findPlannedWork(fleet: Fleet, listeners: readonly Listener[]): R
   const homesOf = (address: string): readonly string[] =>
     listeners.flatMap(({ vantage, addresses }) => (addresses.includes(address) ? vantage : []))
   const areDrained = (homes: readonly string[]): boolean =>
-    homes.length > 0 && homes.every((one) => drained.includes(one))
+    homes.length > 0 && homes.every((home) => drained.includes(home))
   const isMemberOf = (site: string, { kind, subject }: Problem): boolean =>
     kind === 'witness_lost' && subject.startsWith(`${site}/`)
 
@@ -33,7 +33,7 @@ export function findPlannedWork(fleet: Fleet, listeners: readonly Listener[]): R
     const homes = homesOf(URL.parse(subject)?.hostname.replace(/^\[|\]$/g, '') ?? '')
     if (homes.length > 0) return areDrained(homes)
     return drained.some((site) => {
-      const lostAt = maxOf(problems.flatMap((one) => (isMemberOf(site, one) ? one.since : [])))
+      const lostAt = maxOf(problems.flatMap((problem) => (isMemberOf(site, problem) ? problem.since : [])))
       return seemsStoreOf(site, sites, subject, since - lostAt)
     })
   }
@@ -45,11 +45,11 @@ export function findPlannedWork(fleet: Fleet, listeners: readonly Listener[]): R
     problems.some(({ kind }) => kind === 'cut_off')
 
   return new Set(
-    problems.filter((one) => {
-      if (isLeftToOthers && OF_CONTACT.includes(one.kind)) return true
-      if (one.kind === 'stores_lost') return !isLastStore(one) && isStoreThere(one)
-      if (one.kind === 'name_server_unreachable') return areDrained(homesOf(one.subject))
-      return drained.some((site) => isMemberOf(site, one))
+    problems.filter((problem) => {
+      if (isLeftToOthers && OF_CONTACT.includes(problem.kind)) return true
+      if (problem.kind === 'stores_lost') return !isLastStore(problem) && isStoreThere(problem)
+      if (problem.kind === 'name_server_unreachable') return areDrained(homesOf(problem.subject))
+      return drained.some((site) => isMemberOf(site, problem))
     }),
   )
 }

@@ -1,5 +1,5 @@
 import { ALERTMANAGER, HOOK, World } from '../testing/paging-world.ts'
-import { nameOf } from './receivers/receivers.ts'
+import { receiverName } from './receivers/receivers.ts'
 
 let world: World
 const giveToShop = (...services: string[]): void => {
@@ -70,5 +70,5 @@ test('teams that share an Alertmanager get alerts of their own', async () => {
   world.worsen('cart')
   await world.pass(10)
   expect(new Set(world.posted.map(({ labels }) => labels.team))).toEqual(new Set(['shop', 'mail']))
-  expect(nameOf(world.target)).not.toBe(nameOf(world.otherTargets[0]))
+  expect(receiverName(world.target)).not.toBe(receiverName(world.otherTargets[0]))
 })

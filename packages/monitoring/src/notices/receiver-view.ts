@@ -1,9 +1,9 @@
 import { KINDS } from '@windrose/api'
 import { type Configuration, type NotifyTarget, receivesService } from '@windrose/config'
 import type { ServiceChoice } from '@windrose/core'
-import { LastResult } from '@windrose/system'
+import { Memo } from '@windrose/system'
 import type { Incident } from '../incidents/incident.ts'
-import { limitTo } from '../incidents/limit-incident.ts'
+import { limitIncident } from '../incidents/limit-incident.ts'
 import { type Alert, emptyIncident, type Finding } from './alert.ts'
 import { harmsOf } from './harms.ts'
 import { hasScope } from './receivers/receivers.ts'
@@ -17,7 +17,7 @@ interface Told {
 }
 
 /** What a receiver gets of the alert about a site. */
-export function viewOf(
+export function receiverViewOf(
   target: NotifyTarget,
   alert: Alert | undefined,
   configuration: Configuration,
@@ -26,13 +26,18 @@ export function viewOf(
   if (alert === undefined || !hasScope(target)) return alert
   const isOwn = CHOICES.of(target, [configuration], () => (service) => receivesService(target, service, configuration))
   // A service may leave a team during its outage. The team's alert would then never end.
-  const former = new Set(target.team === undefined ? [] : listOpen(alert.incident, told).filter((one) => !isOwn(one)))
-  const incident = limitTo(former.size === 0 ? isOwn : (one) => isOwn(one) || former.has(one), alert.incident)
+  const former = new Set(
+    target.team === undefined ? [] : listOpen(alert.incident, told).filter((service) => !isOwn(service)),
+  )
+  const incident = limitIncident(
+    former.size === 0 ? isOwn : (service) => isOwn(service) || former.has(service),
+    alert.incident,
+  )
   return incident && { ...alert, incident }
 }
 
-/** `limitTo` keeps its result while it gets the same function. */
-const CHOICES = new LastResult<ServiceChoice>()
+/** `limitIncident` keeps its result while it gets the same function. */
+const CHOICES = new Memo<ServiceChoice>()
 
 /** The services in the receiver's open alert about this incident. After a restart, only the last notice knows them. */
 function listOpen(incident: Incident, { followed, sent }: Told): readonly string[] {
@@ -72,7 +77,7 @@ export function followFindings(
     .toArray()
   const [first] = findings
   if (first === undefined) {
-    const over = (before?.findings ?? []).map((one) => ({ ...one, isOver: true }))
+    const over = (before?.findings ?? []).map((finding) => ({ ...finding, isOver: true }))
     return open && { ...about, findings: over, incident: { ...open, upAt: Math.max(open.downAt, at) } }
   }
   const incident = open ?? emptyIncident(about, first.since ?? at)

@@ -42,7 +42,7 @@ test.each([
 test('a page that is still in doubt at its deadline does not speak for the fleet', () => {
   const now = SINCE + DEADLINE_MS
   const doubts = [{ joinedAt: now }, { joinedAt: now, seenFrom: ['sin'] }, { joinedAt: SINCE }]
-  expect(doubts.map((one) => ask(now, { kind: 'disputed', ...one }).seenFrom)).toEqual([['fra'], ['sin'], []])
+  expect(doubts.map((doubt) => ask(now, { kind: 'disputed', ...doubt }).seenFrom)).toEqual([['fra'], ['sin'], []])
 })
 
 test.each([

@@ -2,7 +2,7 @@ import { type Contact, lacksContact } from '@windrose/fleet'
 import { type LivedTime, maxOf } from '@windrose/system'
 
 /** What a server knows about itself. All times in this file are in milliseconds since it started (LivedClock). */
-export interface Sender {
+export interface NoticeSender {
   readonly now: LivedTime
   readonly contact: Pick<Contact, 'phase' | 'awaitsPeers' | 'lastCut' | 'votingSince'>
   readonly vantage: string
@@ -16,7 +16,7 @@ export interface Sender {
 }
 
 /** What one receiver lacks of one alert. */
-export interface Draft {
+export interface NoticeDraft {
   /** The alert says that this server fails its connectivity test. */
   readonly isAboutSender: boolean
   /** The alert says that a site is down. */
@@ -67,7 +67,7 @@ export interface Sending {
 }
 
 /** Decides what a server sends to a receiver now. Undefined if it sends nothing. */
-export function sendNow(draft: Draft, sender: Sender): Sending | undefined {
+export function sendNow(draft: NoticeDraft, sender: NoticeSender): Sending | undefined {
   const { change, isAboutSender } = draft
   const { now, contact } = sender
   const repetition = draft.needsRepetition ? { isNews: false } : undefined
@@ -94,7 +94,7 @@ export function sendNow(draft: Draft, sender: Sender): Sending | undefined {
 }
 
 /** When the last doubt about new harm ends. Each doubt gives a time, and none can hold a page beyond its deadline. */
-export function whenSure({ kind, isRecalled, removedAt }: Grounds, { contact, recoveryMs }: Sender): number {
+export function whenSure({ kind, isRecalled, removedAt }: Grounds, { contact, recoveryMs }: NoticeSender): number {
   const { lastCut, votingSince } = contact
   return Math.max(
     kind === 'outdated' ? Number.POSITIVE_INFINITY : 0,

@@ -1,10 +1,10 @@
 import { type Fleet, isInMinority } from '@windrose/fleet'
 import { type ProbeTarget, turnMs } from '@windrose/health'
-import { BEAT_MS, LastResult, SILENCE_MS } from '@windrose/system'
-import { DEADLINE_MS, type Sender } from './send-now.ts'
+import { BEAT_MS, Memo, SILENCE_MS } from '@windrose/system'
+import { DEADLINE_MS, type NoticeSender } from './send-now.ts'
 
 /** What this server knows about itself as a sender of notices. `server` is its name: `vantage/name`. */
-export function describeSender(fleet: Fleet, server: string): Sender {
+export function describeSender(fleet: Fleet, server: string): NoticeSender {
   const { peers, prober, contact, clock, endpointIndex } = fleet
   const others = peers.filter(({ kind }) => kind === 'server')
   // A server that fails its connectivity test may not reach the receivers either, so it comes after all that pass.
@@ -24,7 +24,7 @@ export function describeSender(fleet: Fleet, server: string): Sender {
   }
 }
 
-const RECOVERY = new LastResult<number>()
+const RECOVERY = new Memo<number>()
 
 /** How long the slowest check takes to change its result either way, and others to receive that. */
 function recoveryMs(targets: readonly ProbeTarget[]): number {

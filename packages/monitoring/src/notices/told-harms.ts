@@ -154,14 +154,14 @@ export class ToldHarms {
   }
 }
 
-interface Sight {
+interface HarmState {
   readonly now: LivedTime
   readonly isSettled: boolean
   /** Whether the receiver has an open alert with this harm. */
   readonly isInAlert: boolean
 }
 
-function seePresent(told: Told, { now, isInAlert }: Sight): void {
+function seePresent(told: Told, { now, isInAlert }: HarmState): void {
   told.presentAt = now
   if (isInAlert && told.isKnown) told.coveredAt = now
   // Another server has sent the end, perhaps of an incident that lacked this harm.
@@ -169,7 +169,7 @@ function seePresent(told: Told, { now, isInAlert }: Sight): void {
 }
 
 /** A harm that only another server has seen stays known for a moment, because this one may be about to see it. */
-function seeAbsent(told: Told, { now, isSettled, isInAlert }: Sight): void {
+function seeAbsent(told: Told, { now, isSettled, isInAlert }: HarmState): void {
   const hasNotCome = isSettled && elapsedMs(told.presentAt, now) > AGREE_MS
   if (told.isPresent || !isInAlert || hasNotCome) told.isKnown = false
   told.isPresent = false

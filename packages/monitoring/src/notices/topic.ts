@@ -5,14 +5,14 @@ import { type Alert, harmsIn } from './alert.ts'
 import { AlertReview } from './alert-review.ts'
 import type { Notice } from './compose-notice.ts'
 import { harmsOf } from './harms.ts'
-import { keysIn } from './open-alerts.ts'
-import type { Sender } from './send-now.ts'
+import { harmKeysIn } from './open-alerts.ts'
+import type { NoticeSender } from './send-now.ts'
 import type { SentNotice } from './sent-notices.ts'
 import { ToldHarms } from './told-harms.ts'
 import { ClaimedHarms, type SharingMoment } from './waits/claimed-harms.ts'
 
 /** Whether the notice of an incident says "down" or "up". */
-export function statusOf({ upAt }: Incident): Notice['status'] {
+export function noticeStatusOf({ upAt }: Incident): Notice['status'] {
   return upAt === undefined ? 'down' : 'up'
 }
 
@@ -98,7 +98,7 @@ export class Topic {
     const harms = this.alert === undefined ? [] : harmsIn(this.alert)
     this.seesHarm = harms.some(({ isOver }) => !isOver)
     this.read(sent, now)
-    const inAlerts = sent?.alerts && keysIn(sent.alerts)
+    const inAlerts = sent?.alerts && harmKeysIn(sent.alerts)
     this.harms.see(harms, now, { ...moment, isOpen: this.isOpen(sent) }, inAlerts, this.shared)
     if (this.alert !== undefined) this.shared.see(this.alert, moment)
     const hasEnded = incident?.upAt !== undefined && (before?.id !== incident.id || before.upAt === undefined)
@@ -120,7 +120,7 @@ export class Topic {
    * Holds this server's notices back while another one `isSending`, but no longer than a mail can take. Afterwards the servers that have
    * waited go in the order of their ranks.
    */
-  awaitOther(isSending: boolean, { now, rank }: Pick<Sender, 'now' | 'rank'>): void {
+  awaitOther(isSending: boolean, { now, rank }: Pick<NoticeSender, 'now' | 'rank'>): void {
     this.#awaitedSince = isSending ? (this.#awaitedSince ?? now) : undefined
     if (this.#awaitedSince !== undefined && now - this.#awaitedSince <= MAIL_MS_MAX)
       this.nextAt = Math.max(this.nextAt, now + 1 + rank * HAND_OVER_MS)

@@ -1,4 +1,4 @@
-import { listTargets, TargetState } from '@windrose/health'
+import { createTargetList, TargetState } from '@windrose/health'
 import type { IndexedEndpoint } from '../../../fleet/src/table/endpoint-index.ts'
 import { BeatLog } from './beat-log.ts'
 
@@ -7,7 +7,7 @@ const endpoint = { rule, positions: new Map([['a', 0]]) } as unknown as IndexedE
 
 test('the beat log has the last forty results of each process, and starts again when the targets change', () => {
   const states = new Uint8Array(1)
-  let list = listTargets(['a'])
+  let list = createTargetList(['a'])
   const log = new BeatLog({
     voters: () => [{ vantage: 'fra', name: 'ns1', passive: new Set(), key: undefined, states }],
     get endpointIndex() {
@@ -22,13 +22,13 @@ test('the beat log has the last forty results of each process, and starts again 
   expect(log.of('iad', 'ns2', endpoint)).toBe('.....')
   for (let i = 0; i < 40; i++) log.take()
   expect(log.of('fra', 'ns1', endpoint)).toBe('+'.repeat(40))
-  list = listTargets(['a', 'b'])
+  list = createTargetList(['a', 'b'])
   log.take()
   expect(log.of('fra', 'ns1', endpoint)).toBe(`${'.'.repeat(39)}+`)
 })
 
 test('the beat log follows a target of a source that comes and moves', () => {
-  const now = { states: Uint8Array.of(TargetState.up), list: { ids: ['b'] }, common: listTargets([]) }
+  const now = { states: Uint8Array.of(TargetState.up), list: { ids: ['b'] }, common: createTargetList([]) }
   const log = new BeatLog({
     voters: () => [{ vantage: 'fra', name: 'ns1', passive: new Set(), states: now.states }],
     endpointIndex: now,
@@ -47,7 +47,7 @@ test.each([
   ['a short outage', { states: Uint8Array.of(TargetState.down) }, '+!+'],
   ['nothing of another target', { counted: { failed: ['b'] } }, '+++'],
 ])('between two good moments, the beat log shows %s', (_, failure, bars) => {
-  const list = listTargets(['a'])
+  const list = createTargetList(['a'])
   const healthy = { vantage: 'fra', name: 'ns1', passive: new Set(), states: Uint8Array.of(TargetState.up) }
   let voter = healthy
   const log = new BeatLog({ voters: () => [voter, { ...healthy, name: 'ns2' }], endpointIndex: { list, common: list } })

@@ -1,6 +1,6 @@
 import { formatListenAddress } from '@windrose/answering'
 import type { Configuration } from '@windrose/config'
-import { isLoopback, type Server } from '@windrose/core'
+import { isLoopbackAddress, type Server } from '@windrose/core'
 import { fieldsOf, type SharedPart } from '@windrose/fleet'
 import * as z from 'zod'
 
@@ -16,7 +16,7 @@ export function dashboardUrl({ url, listen, tls }: Control): string {
 export function openDashboardUrl(control: Control): string | null {
   const { address } = control.listen.at(-1)!
   const isUnspecified = /^[0:.]+$/.test(address)
-  return control.url === undefined && (isLoopback(address) || isUnspecified) ? null : dashboardUrl(control)
+  return control.url === undefined && (isLoopbackAddress(address) || isUnspecified) ? null : dashboardUrl(control)
 }
 
 /** Where people open the dashboard of each other server, and the addresses on which it answers queries. */

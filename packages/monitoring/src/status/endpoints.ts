@@ -1,7 +1,7 @@
 import type { EndpointBody, StatusBody } from '@windrose/api'
 import { type Configuration, teamOfService } from '@windrose/config'
 import type { Server, ServiceChoice } from '@windrose/core'
-import { countEndpoints, formatTime, VERDICT_WORDS, type VerdictWord } from '@windrose/core'
+import { countEndpointStates, formatTime, VERDICT_WORDS, type VerdictWord } from '@windrose/core'
 import { createReporter, type EndpointReport } from '@windrose/fleet'
 import { cellVerdict, type HealthTable, healthOf, Verdict } from '@windrose/steering'
 
@@ -17,7 +17,7 @@ export interface EndpointChoice {
 }
 
 /** The present state of the selected endpoints. Each one is computed only when it is read. */
-export function listEndpoints(
+export function listEndpointBodies(
   { fleet, served }: Pick<Server, 'fleet' | 'served'>,
   { service, isChosen, verdict, limit = Number.POSITIVE_INFINITY, wanted: id }: EndpointChoice,
 ): { readonly listed: Iterable<EndpointBody>; readonly leftOut: number } {
@@ -79,7 +79,7 @@ function endpointBody(
     since: since === undefined ? null : formatTime(since),
     reason,
     latencyMs,
-    disagreeing: disagreeing.map((one) => ({ ...one, verdict: wordFor(one.verdict) })),
+    disagreeing: disagreeing.map((process) => ({ ...process, verdict: wordFor(process.verdict) })),
     stabilitySeconds: Number.isFinite(stability) ? stability : null,
     override: override?.id ?? null,
   }
@@ -87,7 +87,7 @@ function endpointBody(
 
 /** The services as the status shows them. */
 export function serviceBodies(configuration: Configuration, health: HealthTable): StatusBody['services'] {
-  const counts = countEndpoints(configuration, health, 'service')
+  const counts = countEndpointStates(configuration, health, 'service')
   return configuration.services.map(({ name, ttl, steps }, index) => ({
     name,
     team: teamOfService(configuration, name)?.name,

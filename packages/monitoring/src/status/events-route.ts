@@ -2,7 +2,7 @@ import { Readable } from 'node:stream'
 import { type Call, requireTeam, type Server } from '@windrose/core'
 import type { FastifyRequest } from 'fastify'
 import type { IncidentTracker } from '../incidents/incident-tracker.ts'
-import { formatControl, type Summary } from './summary.ts'
+import { formatControl, type StatusSummary } from './summary.ts'
 
 /**
  * Sends the status as server-sent events, for pages that stay open. Every event contains the whole status, so a client that was
@@ -11,7 +11,7 @@ import { formatControl, type Summary } from './summary.ts'
 export function addEventsRoute(
   server: Server,
   incidents: IncidentTracker,
-  summary: (control: string, team?: string) => Summary,
+  summary: (control: string, team?: string) => StatusSummary,
 ): void {
   const { clock } = server.host
   // All clients that ask for the same team, or for none, get the same text.

@@ -16,8 +16,8 @@ export function findCauses({ problems, incidents, sites, servers, agents }: Fact
   // Then the cause is here.
   if (servers[0]?.state === 'cut off') return []
   const peers = [
-    ...servers.map((one) => ({ ...one, kind: 'server' })),
-    ...agents.map((one) => ({ ...one, kind: 'agent' })),
+    ...servers.map((server) => ({ ...server, kind: 'server' })),
+    ...agents.map((agent) => ({ ...agent, kind: 'agent' })),
   ]
   const siteNames = sites.map(({ name }) => name)
   const taken = new Set<Problem>()
@@ -26,7 +26,7 @@ export function findCauses({ problems, incidents, sites, servers, agents }: Fact
     if (countAlive(endpoints) > 0 || there.some(({ state }) => state !== 'silent')) return []
     const names = there.map(({ name }) => `${site}/${name}`)
     const silences = problems.filter(({ kind, subject }) => kind === 'witness_lost' && names.includes(subject))
-    const incident = incidents.find((one) => one.site === site)
+    const incident = incidents.find((open) => open.site === site)
     const isUnseen = problems.some(({ kind, subject }) => kind === 'endpoints_unconfirmed' && subject === site)
     if (silences.length === 0 || (incident === undefined && !isUnseen)) return []
     const lostAt = maxOf(silences.map(({ since }) => Date.parse(since)))
@@ -42,7 +42,7 @@ export function findCauses({ problems, incidents, sites, servers, agents }: Fact
         case 'service_unhealthy':
         case 'answers_failing':
         case 'service_drained':
-          return incident?.services.some((one) => about.services?.includes(one.service)) === true
+          return incident?.services.some((hurt) => about.services?.includes(hurt.service)) === true
         case 'site_full':
           return laterMs > -TOGETHER_MS
         default:

@@ -3,7 +3,7 @@ import { hasSameSettings } from '@windrose/config'
 import { findDiffering, formatTime, peerState, type Server } from '@windrose/core'
 import {
   findGaps,
-  inputsOfLosses,
+  lossPredictionInputs,
   type Peer,
   predictLosses,
   predictLossOfStores,
@@ -11,7 +11,7 @@ import {
 } from '@windrose/fleet'
 import { LossPredictor } from '@windrose/guarantees'
 import { isUpState, TargetState } from '@windrose/health'
-import { LastResult } from '@windrose/system'
+import { Memo } from '@windrose/system'
 import { type Dashboards, openDashboardUrl } from './dashboard-url.ts'
 
 /** What users would miss without each site, and without all stores, when servers use only their own checks. */
@@ -27,17 +27,17 @@ export function listGaps(server: Server): ReturnType<typeof findGaps> {
 /** Gives the last result of a prediction of losses, until the state that it was made from changes. */
 function predictOnce<Result>(
   { fleet, served }: Server,
-  last: LastResult<Result>,
+  last: Memo<Result>,
   predict: (predictor: LossPredictor) => Result,
 ): Result {
   const { configuration, geography } = served.current.compiled
   const state = stateBeforeLoss(fleet, geography.maps)
-  const inputs = [configuration, ...inputsOfLosses(fleet, state)]
+  const inputs = [configuration, ...lossPredictionInputs(fleet, state)]
   return last.of(fleet.endpointIndex, inputs, () => predict(new LossPredictor(configuration, state)))
 }
 
-const GAPS = new LastResult<ReturnType<typeof findGaps>>()
-const LOSSES = new LastResult<StatusBody['losses']>()
+const GAPS = new Memo<ReturnType<typeof findGaps>>()
+const LOSSES = new Memo<StatusBody['losses']>()
 
 function listLosses({ fleet, self, stores }: Server, predictor: LossPredictor): StatusBody['losses'] {
   const sites = predictLosses(fleet, predictor, self).map(({ site, ...loss }) => ({ of: site, ...loss }))
@@ -108,7 +108,7 @@ function countKnown(states: Uint8Array): number {
   return KNOWN.of(states, [], () => states.reduce((sum, state) => sum + (state === TargetState.none ? 0 : 1), 0))
 }
 
-const KNOWN = new LastResult<number>()
+const KNOWN = new Memo<number>()
 
 function byName(peers: readonly Peer[], kind: Peer['kind']): readonly Peer[] {
   return peers.filter((peer) => peer.kind === kind).sort((a, b) => (a.key < b.key ? -1 : 1))

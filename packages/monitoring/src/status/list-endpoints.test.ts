@@ -1,6 +1,6 @@
 import { AUTHORIZED } from '@windrose/server/testing/control-api'
 import { openSickFleet } from '@windrose/server/testing/sick-fleet'
-import { listEndpoints } from './endpoints.ts'
+import { listEndpointBodies } from './endpoints.ts'
 
 test('a list of endpoints that has begun is finished, although a source drops some meanwhile', async () => {
   const world = await openSickFleet(
@@ -14,7 +14,7 @@ test('a list of endpoints that has begun is finished, although a source drops so
   }
   try {
     await register([{ address: '192.0.2.2' }, { address: '192.0.2.3' }])
-    const { listed } = listEndpoints(world.server, {})
+    const { listed } = listEndpointBodies(world.server, {})
     await register([{ address: '192.0.2.2' }])
     expect([[...listed].length, (await world.status()).endpoints.length]).toEqual([3, 2])
   } finally {

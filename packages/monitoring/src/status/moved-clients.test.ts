@@ -1,6 +1,6 @@
 import { DOWN, fillHealth, UP } from '@windrose/steering'
 import { fixture, placedAt, table } from '@windrose/steering/testing/fixtures'
-import { MovedClients } from './moved-clients.ts'
+import { ViewMoves } from './moved-clients.ts'
 
 const CELLS = { U: UP, D: DOWN }
 const STILL = { monotonicMs: () => 0 }
@@ -27,15 +27,15 @@ test.each([
   ['loses one endpoint of two', 'UUUU DUUU', NEAREST, []],
   ['cannot reach a site that its clients do not use', 'UUUU UUUD', NEAREST, []],
 ])('the status has exactly the moved clients of a vantage that %s', async (_, verdicts, steps, moved) => {
-  expect(await new MovedClients(STILL).list(indexOf(verdicts, steps))).toEqual({ moved, servicesLeftOut: 0 })
+  expect(await new ViewMoves(STILL).list(indexOf(verdicts, steps))).toEqual({ moved, servicesLeftOut: 0 })
 })
 
 test('the status has no moved clients without views', async () => {
-  expect(await new MovedClients(STILL).list(indexOf('DDUU'))).toBeUndefined()
+  expect(await new ViewMoves(STILL).list(indexOf('DDUU'))).toBeUndefined()
 })
 
 test('a service is compared again only when its epoch has moved', async () => {
-  const clients = new MovedClients(STILL)
+  const clients = new ViewMoves(STILL)
   const index = indexOf('UUUU DDUU')
   await clients.list(index)
   fillHealth(index.table.health, UP)
@@ -47,7 +47,7 @@ test('a service is compared again only when its epoch has moved', async () => {
 test('services that there is no time for are counted, and compared at the next request', async () => {
   let now = 0
   let step = 1000
-  const clients = new MovedClients({ monotonicMs: () => (now += step) })
+  const clients = new ViewMoves({ monotonicMs: () => (now += step) })
   const index = indexOf('UUUU DDUU')
   expect(await clients.list(index)).toEqual({ moved: [], servicesLeftOut: 1 })
   step = 0

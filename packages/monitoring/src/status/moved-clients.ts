@@ -1,6 +1,6 @@
 import type { StatusBody } from '@windrose/api'
 import type { EndpointIndex } from '@windrose/fleet'
-import { classesOf, FAMILIES, leafPools } from '@windrose/guarantees'
+import { clientClassesOf, FAMILIES, leafPools } from '@windrose/guarantees'
 import type { EndpointHealth } from '@windrose/steering'
 import {
   copyGlobalView,
@@ -23,7 +23,7 @@ interface Compared extends Pick<EndpointIndex, 'maps'> {
 }
 
 /** Finds the clients that a view keeps from a site that others see up. It reads only the services that have changed. */
-export class MovedClients {
+export class ViewMoves {
   readonly #clock: Clock
   readonly #compared = new WeakMap<Service, Compared>()
 
@@ -80,7 +80,7 @@ async function findMoves(
     if (rows.every((row) => isSameState(healthOf(undisturbed, row), healthOf(health, row, i + 1)))) continue
     const from = new Set<string>()
     const to = new Set<string>()
-    for (const client of classesOf(service, maps).filter(({ view }) => view === i + 1)) {
+    for (const client of clientClassesOf(service, maps).filter(({ view }) => view === i + 1)) {
       if (slice.isOver) await slice.next()
       for (const family of FAMILIES) {
         const usual = sitesOf(decide(service, family, client, undisturbed, shares))
@@ -94,7 +94,7 @@ async function findMoves(
 
 /** The cell that a view would have if it reached all that others reach. A view that alone keeps a site in use has moved nobody. */
 function undisturbedCell(health: HealthTable, view: number, row: number): EndpointHealth {
-  const isUp = (one: number): boolean => healthOf(health, row, one).state === 'up'
+  const isUp = (candidate: number): boolean => healthOf(health, row, candidate).state === 'up'
   if (isUp(0)) return healthOf(health, row)
   const other = isUp(view) ? -1 : health.vantages.findIndex((_, i) => isUp(i + 1))
   return healthOf(health, row, other < 0 ? view : other + 1)

@@ -1,6 +1,6 @@
 import type { EndpointIndex, Fleet } from '@windrose/fleet'
 import { type DetailLookup, isUpState, TargetState } from '@windrose/health'
-import { LastResult } from '@windrose/system'
+import { Memo } from '@windrose/system'
 import { poolOfId } from '@windrose/text'
 
 const KEPT = 60
@@ -12,7 +12,7 @@ export class ProbeLatencies {
   readonly #fleet: Probing
   /** By `service/site`; 0 for a minute without data. */
   readonly #minutes = new Map<string, Float32Array>()
-  readonly #pools = new LastResult<ReadonlyMap<string, readonly number[]>>()
+  readonly #pools = new Memo<ReadonlyMap<string, readonly number[]>>()
   #taken = 0
 
   constructor(fleet: Probing) {

@@ -43,7 +43,7 @@ test('a service is shown with its names, its checks, and the view of each vantag
       { site: 'iad', answersPerSecond: [0, 0, 1] },
     ],
   })
-  const seenAt = (id: string) => endpoints.find((one: { id: string }) => one.id === id).seen
+  const seenAt = (id: string) => endpoints.find((endpoint: { id: string }) => endpoint.id === id).seen
   expect(seenAt('web/fra/192.0.2.1')).toMatchObject([
     { vantage: 'fra', name: 'ns1', verdict: 'up', beats: '+'.repeat(12) },
   ])

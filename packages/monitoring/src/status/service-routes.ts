@@ -4,13 +4,13 @@ import { ApiError, chooseServices, countedLoad, type Server, VERDICT_WORDS } fro
 import { createReporter, type EndpointIndex } from '@windrose/fleet'
 import { namesByService } from '@windrose/snapshot'
 import { type HealthTable, healthOf, isHealthy } from '@windrose/steering'
-import { BEAT_MS, LastResult } from '@windrose/system'
+import { BEAT_MS, Memo } from '@windrose/system'
 import { listAvoided } from '../unreliable/unreliable.ts'
 import { ANSWER_RATES_MS, AnswerRates } from './answer-rates.ts'
 import { BEAT_LOG_MS, BeatLog } from './beat-log.ts'
-import { listEndpoints } from './endpoints.ts'
-import { find } from './find.ts'
+import { listEndpointBodies } from './endpoints.ts'
 import { ProbeLatencies } from './probe-latencies.ts'
+import { search } from './search.ts'
 
 /** Routes for one service in detail, for the list of services, and for the search, with the timers that collect their series. */
 export function addServiceRoutes(server: Server): void {
@@ -28,7 +28,7 @@ export function addServiceRoutes(server: Server): void {
   routes.add('GET /api/v1/services/{service}', async (asked) =>
     describeService(server, { beatLog, answerRates, latencies }, asked),
   )
-  routes.add('GET /api/v1/find', async ({ text }, { signal }) => find(server, text.toLowerCase(), signal))
+  routes.add('GET /api/v1/find', async ({ text }, { signal }) => search(server, text.toLowerCase(), signal))
 }
 
 const SERVICES_SHOWN = 100
@@ -84,8 +84,8 @@ function namesOf({ served }: Server): ReturnType<typeof namesByService> {
 
 type ServiceSites = ServicesBody['services'][number]['sites']
 
-const NAMES = new LastResult<ReturnType<typeof namesByService>>()
-const SITES = new LastResult<readonly ServiceSites[]>()
+const NAMES = new Memo<ReturnType<typeof namesByService>>()
+const SITES = new Memo<readonly ServiceSites[]>()
 
 /** The sites of each service, with the number of their endpoints. All open dashboards ask for them after the same change. */
 function sitesByService({ served, fleet }: Server): readonly ServiceSites[] {
@@ -137,9 +137,11 @@ function describeService(
   const index = configuration.services.findIndex((service) => service.name === name)
   const service = configuration.services[index]
   if (service === undefined) throw new ApiError(404, `no service "${name.slice(0, 100)}"`)
-  const { listed, leftOut } = listEndpoints(server, { service: name, limit: ENDPOINTS_SHOWN, wanted })
+  const { listed, leftOut } = listEndpointBodies(server, { service: name, limit: ENDPOINTS_SHOWN, wanted })
   const shown = new Map([...listed].map((endpoint) => [endpoint.id, endpoint]))
-  const byId = new Map(fleet.endpointIndex.endpoints.filter(({ id }) => shown.has(id)).map((one) => [one.id, one]))
+  const byId = new Map(
+    fleet.endpointIndex.endpoints.filter(({ id }) => shown.has(id)).map((endpoint) => [endpoint.id, endpoint]),
+  )
   const report = createReporter(fleet)
   const endpoints = shown
     .values()
@@ -147,9 +149,9 @@ function describeService(
       const own = byId.get(endpoint.id)!
       const seen = report(own)
         .seen()
-        .map(({ verdict, latencyMs = null, ...sight }) => {
-          const probes = beatLog.of(sight.vantage, sight.name, own)
-          return { ...sight, verdict: VERDICT_WORDS[verdict]!, latencyMs, beats: probes.replaceAll('!', '+'), probes }
+        .map(({ verdict, latencyMs = null, ...vote }) => {
+          const probes = beatLog.of(vote.vantage, vote.name, own)
+          return { ...vote, verdict: VERDICT_WORDS[verdict]!, latencyMs, beats: probes.replaceAll('!', '+'), probes }
         })
       return { ...endpoint, seen }
     })
@@ -157,10 +159,10 @@ function describeService(
   return {
     service: name,
     ...namesOf(server)[index]!,
-    sites: sitesByService(server)[index]!.map((one) => ({
-      ...one,
-      answersPerSecond: answerRates.of(name, one.site),
-      latencyMs: latencies.of(name, one.site),
+    sites: sitesByService(server)[index]!.map((pool) => ({
+      ...pool,
+      answersPerSecond: answerRates.of(name, pool.site),
+      latencyMs: latencies.of(name, pool.site),
     })),
     answers: Number.isFinite(service.answers) ? service.answers : null,
     checks: checksOf(fleet.endpointIndex, byId.values()),

@@ -3,7 +3,7 @@ import { openApi, type TestApi } from '@windrose/server/testing/control-api'
 import { CONFIG, openFixture, type ServerFixture } from '@windrose/server/testing/server'
 import { Verdict } from '@windrose/steering'
 import { SharedMemory } from '../../../store/src/testing/memory-store.ts'
-import { listEndpoints } from './endpoints.ts'
+import { listEndpointBodies } from './endpoints.ts'
 
 let server: ServerFixture
 let api: TestApi
@@ -30,7 +30,7 @@ test('the status lists all endpoints, those of a service, those with a verdict, 
 
 test('if there are too many endpoints to list, those that are not up come first, and the rest are counted', async () => {
   for (const address of ['192.0.2.1', '192.0.2.2', '192.0.2.3']) await server.report(address, Verdict.up)
-  const { listed, leftOut } = listEndpoints(server, { limit: 3 })
+  const { listed, leftOut } = listEndpointBodies(server, { limit: 3 })
   expect([...listed].map(({ target }) => target)).toEqual(['2001:db8::1', '192.0.2.1', '192.0.2.2'])
   expect(leftOut).toBe(2)
 })
@@ -135,10 +135,11 @@ test('the status names the clients of a vantage that alone cannot reach their si
     for (let beat = 0; beat < 5; beat++) for (const { fleet } of both) await fleet.beat()
     return (await asked.get('/api/v1/status')).json().views.moved
   }
-  for (const one of both) for (const address of ['192.0.2.1', '192.0.2.2']) await one.report(address, Verdict.up)
+  for (const fixture of both)
+    for (const address of ['192.0.2.1', '192.0.2.2']) await fixture.report(address, Verdict.up)
   const before = await moved()
   await both[1].report('192.0.2.1', Verdict.down)
   const after = await moved()
-  for (const one of [asked, ...both]) await one.close()
+  for (const fixture of [asked, ...both]) await fixture.close()
   expect([before, after]).toEqual([[], [{ service: 'web', vantage: 'iad', from: ['fra'], to: ['iad'] }]])
 })

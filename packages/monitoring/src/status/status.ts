@@ -7,18 +7,18 @@ import { findErrorSites } from '../incidents/error-responses.ts'
 import type { Incident } from '../incidents/incident.ts'
 import type { IncidentTracker } from '../incidents/incident-tracker.ts'
 import { type Dashboards, shareDashboardUrl } from './dashboard-url.ts'
-import { type EndpointChoice, listEndpoints } from './endpoints.ts'
+import { type EndpointChoice, listEndpointBodies } from './endpoints.ts'
 import { addEventsRoute } from './events-route.ts'
-import { MovedClients } from './moved-clients.ts'
+import { ViewMoves } from './moved-clients.ts'
 import { addServiceRoutes } from './service-routes.ts'
 import { addSetupRoute } from './setup.ts'
-import { buildSummary, formatControl, type Summary } from './summary.ts'
+import { buildSummary, formatControl, type StatusSummary } from './summary.ts'
 import { limitToTeam } from './team-status.ts'
 
 /** Gives other features the status of this server. */
-export interface Status {
+export interface StatusFeature {
   /** The status without its endpoints. `control` is the address that a request came to. */
-  readonly summary: (control: string, team?: string) => Summary
+  readonly summary: (control: string, team?: string) => StatusSummary
   readonly dashboards: Dashboards
 }
 
@@ -27,7 +27,7 @@ export interface DrainStatus {
   /** The changes of overrides that some name server lacks. */
   readonly spread: () => Pick<OverridesBody, 'unconfirmed' | 'isAlone' | 'outsideServers'>
   /** Adds the reasons against a drain of the pools in the `open` incidents. */
-  readonly addObstacles: (open: readonly Incident[], summary: Summary) => Summary
+  readonly addObstacles: (open: readonly Incident[], summary: StatusSummary) => StatusSummary
 }
 
 /**
@@ -39,10 +39,10 @@ export function startStatus(
   incidents: IncidentTracker,
   readEnds: ReadEnds,
   drains: DrainStatus,
-): Status {
+): StatusFeature {
   const { routes, served } = server
   const dashboards = shareDashboardUrl(server)
-  const summary = (control: string, team?: string): Summary => {
+  const summary = (control: string, team?: string): StatusSummary => {
     const whole = Object.assign(buildSummary(server, incidents.open, dashboards, control), drains.spread())
     const shown = team === undefined ? whole : limitToTeam(server, whole, incidents.open, team)
     const isChosen = chooseServices(served.current.compiled.configuration, team)
@@ -54,9 +54,9 @@ export function startStatus(
     return Object.assign(shown, { sites })
   }
   // The headline of a notification does not need these either.
-  const forReaders = (control: string, team?: string): Summary =>
+  const forReaders = (control: string, team?: string): StatusSummary =>
     drains.addObstacles(incidents.open, summary(control, team))
-  const movedClients = new MovedClients(server.host.clock)
+  const movedClients = new ViewMoves(server.host.clock)
   addServiceRoutes(server)
   addSetupRoute(server, dashboards, readEnds)
   addEventsRoute(server, incidents, forReaders)
@@ -68,10 +68,10 @@ export function startStatus(
     if (service !== undefined && !(isChosen(service) && configuration.services.some(({ name }) => name === service))) {
       throw new ApiError(404, `${team === undefined ? '' : `team ${team} has `}no service "${service.slice(0, 100)}"`)
     }
-    const views = all && { ...all, moved: all.moved.filter((one) => isChosen(one.service)) }
+    const views = all && { ...all, moved: all.moved.filter((move) => isChosen(move.service)) }
     reply.type('application/json; charset=utf-8')
     const control = formatControl(request.socket)
-    const head = (): Summary => ({ ...forReaders(control, team), views })
+    const head = (): StatusSummary => ({ ...forReaders(control, team), views })
     return Readable.from(streamStatus(server, head, { service, isChosen, verdict, limit: LIMITS[endpoints] }))
   })
   return { summary, dashboards }
@@ -84,8 +84,12 @@ const LIMITS = { some: 1000, all: Number.POSITIVE_INFINITY, off: 0 } as const
  * Writes the status as JSON in pieces, and lets other work run between them: a hundred thousand endpoints take a second, and health and
  * snapshots must not wait that long. If the caller leaves, the stream ends it at the next piece.
  */
-async function* streamStatus(server: Server, summary: () => Summary, choice: EndpointChoice): AsyncGenerator<string> {
-  const { listed, leftOut } = listEndpoints(server, choice)
+async function* streamStatus(
+  server: Server,
+  summary: () => StatusSummary,
+  choice: EndpointChoice,
+): AsyncGenerator<string> {
+  const { listed, leftOut } = listEndpointBodies(server, choice)
   const head = { ...summary(), endpointsLeftOut: leftOut }
   let text = `${JSON.stringify(head).slice(0, -1)},"endpoints":[`
   let separator = ''

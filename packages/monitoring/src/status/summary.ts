@@ -3,20 +3,20 @@ import { formatListenAddress, type ThreadStatus } from '@windrose/answering'
 import type { SiteBody, StatusBody } from '@windrose/api'
 import type { Configuration } from '@windrose/config'
 import type { Server } from '@windrose/core'
-import { countEndpoints, formatTime, noteBody, printOverride, publicProblem, tokenFile } from '@windrose/core'
+import { countEndpointStates, formatTime, noteBody, publicProblem, tokenFile, toOverrideBody } from '@windrose/core'
 import type { SiteUse } from '@windrose/fleet'
 import { formatPrefix } from '@windrose/ip'
 import { Counter } from '@windrose/nameserver'
 import type { DatabaseSummary, LoadStatus, ReloadFailure } from '@windrose/snapshot'
 import type { Incident } from '../incidents/incident.ts'
-import { printWithCourse } from '../incidents/incident-course.ts'
+import { toIncidentBodyWithCourse } from '../incidents/incident-course.ts'
 import type { Dashboards } from './dashboard-url.ts'
 import { serviceBodies } from './endpoints.ts'
 import { findCauses } from './find-causes.ts'
 import { agentBodies, lossBodies, serverBodies, storeBodies } from './fleet.ts'
 
 /** The status of the running server without its endpoints, for `windrose status` and the dashboard. */
-export type Summary = Omit<StatusBody, 'endpoints' | 'endpointsLeftOut'>
+export type StatusSummary = Omit<StatusBody, 'endpoints' | 'endpointsLeftOut'>
 
 /** `control` is the address that the request came to. */
 export function buildSummary(
@@ -24,7 +24,7 @@ export function buildSummary(
   incidents: readonly Incident[],
   dashboards: Dashboards,
   control: string,
-): Omit<Summary, 'unconfirmed'> {
+): Omit<StatusSummary, 'unconfirmed'> {
   const { readiness, served, fleet, stateDir, host } = server
   const { loadStatus } = server.loader
   const { configuration, geography } = served.current.compiled
@@ -35,7 +35,7 @@ export function buildSummary(
   const problems = fleet.problems.all.map((problem) => ({ ...problem, since: formatTime(problem.since) }))
   const { unheardServers } = fleet.roster
   const facts = {
-    incidents: incidents.map(printWithCourse),
+    incidents: incidents.map(toIncidentBodyWithCourse),
     servers: serverBodies(server, dashboards),
     agents: agentBodies(server),
     sites: siteBodies(server),
@@ -55,8 +55,8 @@ export function buildSummary(
     },
     stores: storeBodies(server),
     basis: fleet.votes.basis,
-    overrides: fleet.overrides.inForce.map(printOverride),
-    planned: fleet.overrides.planned.map(printOverride),
+    overrides: fleet.overrides.inForce.map(toOverrideBody),
+    planned: fleet.overrides.planned.map(toOverrideBody),
     services: serviceBodies(configuration, fleet.endpointIndex.table.health),
     zones: configuration.zones,
     version: host.process.version,
@@ -103,7 +103,7 @@ const NETWORKS_SHOWN = 20
 function siteBodies({ served, fleet }: Server): readonly SiteBody[] {
   const loads = new Map(fleet.capacity.sites(fleet.endpointIndex).map((use) => [use.site, loadBody(use)]))
   const { configuration } = served.current.compiled
-  const endpoints = countEndpoints(configuration, fleet.endpointIndex.table.health, 'site')
+  const endpoints = countEndpointStates(configuration, fleet.endpointIndex.table.health, 'site')
   return configuration.sites.map(({ name, title, country, latitude, longitude, capacity }, index) => ({
     name,
     title: title ?? name,

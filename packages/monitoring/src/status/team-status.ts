@@ -1,14 +1,14 @@
 import { type CauseBody, isKind, KINDS, type SiteBody, type StatusBody } from '@windrose/api'
 import type { Configuration } from '@windrose/config'
-import { chooseServices, countEndpointsBySite, printOverride, type Server, type ServiceChoice } from '@windrose/core'
+import { chooseServices, countEndpointsBySite, type Server, type ServiceChoice, toOverrideBody } from '@windrose/core'
 import { describeLosses } from '@windrose/fleet'
 import { compileTarget, type Override } from '@windrose/overrides'
 import { parseEndpointId } from '@windrose/text'
 import type { Incident } from '../incidents/incident.ts'
-import { printWithCourse } from '../incidents/incident-course.ts'
-import { limitTo } from '../incidents/limit-incident.ts'
+import { toIncidentBodyWithCourse } from '../incidents/incident-course.ts'
+import { limitIncident } from '../incidents/limit-incident.ts'
 import { listGaps } from './fleet.ts'
-import type { Summary } from './summary.ts'
+import type { StatusSummary } from './summary.ts'
 
 /** What a team has. */
 interface Share {
@@ -25,7 +25,12 @@ interface Share {
  * Limits a status to the services of a team, and to what concerns them. The facts about servers, agents and stores stay, but their
  * problems and failed reloads are the platform's. `open` are the ongoing incidents. Throws an ApiError for an unknown team.
  */
-export function limitToTeam(server: Server, whole: Summary, open: readonly Incident[], team: string): Summary {
+export function limitToTeam(
+  server: Server,
+  whole: StatusSummary,
+  open: readonly Incident[],
+  team: string,
+): StatusSummary {
   const { fleet, served } = server
   const { configuration } = served.current.compiled
   const isOwn = chooseServices(configuration, team)
@@ -37,7 +42,9 @@ export function limitToTeam(server: Server, whole: Summary, open: readonly Incid
   const { names } = configuration.teams!.find(({ name }) => name === team)!
   const share = { team, names, isOwn, endpoints, sites: used }
   const problems = whole.problems.filter((problem) => concerns(share, problem))
-  const incidents = open.flatMap((one) => limitTo(isOwn, one) ?? []).filter(({ upAt }) => upAt === undefined)
+  const incidents = open
+    .flatMap((incident) => limitIncident(isOwn, incident) ?? [])
+    .filter(({ upAt }) => upAt === undefined)
   const { lastError: _, ...config } = whole.config
   const { lastError: __, ...geo } = whole.geo
   return {
@@ -48,11 +55,11 @@ export function limitToTeam(server: Server, whole: Summary, open: readonly Incid
     ),
     problems,
     notes: whole.notes.filter((note) => concerns(share, note)),
-    incidents: incidents.map(printWithCourse),
+    incidents: incidents.map(toIncidentBodyWithCourse),
     sites,
     losses: listLosses(server, share),
-    overrides: fleet.overrides.inForce.filter((one) => covers(one, share)).map(printOverride),
-    planned: fleet.overrides.planned.filter((one) => covers(one, share)).map(printOverride),
+    overrides: fleet.overrides.inForce.filter((override) => covers(override, share)).map(toOverrideBody),
+    planned: fleet.overrides.planned.filter((override) => covers(override, share)).map(toOverrideBody),
     unconfirmed: whole.unconfirmed.filter(({ id }) => {
       const override = fleet.overrides.set.made.get(id)
       return override !== undefined && covers(override, share)
@@ -81,7 +88,7 @@ function bare(name: string): string {
 /** A cause refers to its problems by position, so it needs those of the shorter list. */
 function limitCause(
   cause: CauseBody,
-  whole: Summary,
+  whole: StatusSummary,
   problems: StatusBody['problems'],
   incidents: readonly Incident[],
 ): CauseBody {

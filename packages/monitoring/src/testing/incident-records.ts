@@ -1,4 +1,4 @@
-import { newRecord } from '../incidents/records/record.ts'
+import { createIncidentRecord } from '../incidents/records/record.ts'
 
 export const T = Date.parse('2026-12-17T11:00:00Z')
 
@@ -34,6 +34,6 @@ export function recordAt(server, { began = [0, 2], left = 4, ended = undefined, 
     isRemoved: false,
     ...more,
   }
-  const record = newRecord(server, incident, at(saved ?? ended?.[1] ?? left))
+  const record = createIncidentRecord(server, incident, at(saved ?? ended?.[1] ?? left))
   return { ...record, fleet: ['ns1', 'ns2', 'ns3'], traffic: [{ service: 'web', answers: 100 }] }
 }

@@ -98,7 +98,7 @@ export class World {
     const clock = { now: () => this.time, timeMs: () => this.time + this.aheadMs }
     const firing = (read) => ({
       publish: (body) => {
-        this.firing.set(name, new Set(body.filter((one) => typeof one === 'string')))
+        this.firing.set(name, new Set(body.filter((key) => typeof key === 'string')))
         this.firingParts.set(name, body)
       },
       of: (key) => read(this.firingParts.get(key)),
@@ -173,7 +173,7 @@ export class World {
       {
         headline: (team) => (team === undefined ? {} : this.teamHeadline),
         respondsWithErrors: () => false,
-        findIncident: (id) => this.recorded.find((one) => one.id === id),
+        findIncident: (id) => this.recorded.find((incident) => incident.id === id),
         onPage: (_, page) => this.pages.push(page),
       },
       new Receivers(server),
@@ -196,7 +196,7 @@ export class World {
   /** Adds a service to the open incident, or lets it fail again. */
   worsen(service = 'api', more = {}): void {
     this.incidents = this.incidents.map((incident) => {
-      const others = incident.services.filter((one) => one.service !== service)
+      const others = incident.services.filter((affected) => affected.service !== service)
       return { ...incident, services: [...others, { ...failed(service, this.time), ...more }] }
     })
   }
@@ -204,15 +204,17 @@ export class World {
   /** Without a service, the incident ends. */
   up(service?: string): void {
     const at = this.time + this.aheadMs
-    const end = (one) => ({
-      ...one,
+    const end = (affected) => ({
+      ...affected,
       now: 'over',
       unserved: [],
-      outages: [{ ...one.outages[0], ended: { latest: at } }],
+      outages: [{ ...affected.outages[0], ended: { latest: at } }],
     })
     this.incidents = this.incidents.map((incident) => ({
       ...incident,
-      services: incident.services.map((one) => (one.service === (service ?? one.service) ? end(one) : one)),
+      services: incident.services.map((affected) =>
+        affected.service === (service ?? affected.service) ? end(affected) : affected,
+      ),
       upAt: service === undefined ? at : undefined,
     }))
   }

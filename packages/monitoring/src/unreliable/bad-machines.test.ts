@@ -97,7 +97,7 @@ test('the restart of the only good machine moves the clients meanwhile, and page
   await world.pass(60)
   expect((await sicken({ [A]: 0.4, [B]: 1 }).watch(12)).at(-1)).toBe(IAD)
   expect((await sicken({ [A]: 0.4 }).watch(60)).at(-1)).toBe(B)
-  expect(world.told().filter((one) => one.includes('page'))).toEqual([])
+  expect(world.told().filter((message) => message.includes('page'))).toEqual([])
 })
 
 test('a second bad machine that the pool cannot spare does not bring the first one back', async () => {
@@ -124,5 +124,5 @@ test('the deploy of the only good machine pages nobody, and causes no manual fai
   })
   expect(await world.watch(60)).toEqual([A])
   await fleet.clear({ id: 'deploy', by: 'ci', at: fleet.clock.timeMs() })
-  expect([(await world.watch(20)).at(-1), world.told().filter((one) => one.includes('page'))]).toEqual([B, []])
+  expect([(await world.watch(20)).at(-1), world.told().filter((message) => message.includes('page'))]).toEqual([B, []])
 })

@@ -23,7 +23,7 @@ async function open(web, { more = '', defaults = '' } = {}) {
   )
 }
 
-const sicken = (...addresses) => Object.assign(world, { share: (one) => (addresses.includes(one) ? 0.25 : 0) })
+const sicken = (...addresses) => Object.assign(world, { share: (address) => (addresses.includes(address) ? 0.25 : 0) })
 const held = async () => (await world.status()).overrides.map(({ target }) => target)
 
 test('with manual failback, an unreliable pool pages and keeps its clients, while a service with the same check moves', async () => {

@@ -23,7 +23,7 @@ function crowd({ needs = 2, share = 0.5, faults = {} } = {}) {
   }
   return world
 }
-const noteOf = async (kind) => (await world.status()).notes.find((one) => one.kind === kind)?.message
+const noteOf = async (kind) => (await world.status()).notes.find((note) => note.kind === kind)?.message
 
 test('an overloaded pool sheds half of its clients, for longer after each relapse, and with a page after the second', async () => {
   world = await openSickFleet(`policy: nearest, ${THREE}`)

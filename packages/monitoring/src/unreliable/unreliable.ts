@@ -1,19 +1,19 @@
 import type { Metric, Server } from '@windrose/core'
 import {
   backoffAt,
+  type ClientMove,
   describeFailures,
   describeOverload,
   type Fleet,
   type FoundNote,
   type FoundProblem,
-  type Move,
   type Overload,
   Shed,
   type UnreliablePool,
 } from '@windrose/fleet'
 import { leafPools } from '@windrose/guarantees'
 import type { Service } from '@windrose/steering'
-import { BEAT_MS, elapsedMs, LastResult } from '@windrose/system'
+import { BEAT_MS, elapsedMs, Memo } from '@windrose/system'
 import { formatList, parsePoolId, poolOfId, serviceOfId } from '@windrose/text'
 
 /** Tells people of pools and endpoints that fail a steady share of their probes (C8, C11). The package `fleet` finds them. */
@@ -125,9 +125,9 @@ function describeEndpoints(
 /** By the name of the pool that was overloaded. */
 function describeOverloads(overloads: readonly Overload[]): ReadonlyMap<string, string> {
   return new Map(
-    overloads.map((one) => [
-      one.taker,
-      `pool ${describeOverload(one)}, so ${formatList(one.pools)} share their clients; ${ADVICE}`,
+    overloads.map((overload) => [
+      overload.taker,
+      `pool ${describeOverload(overload)}, so ${formatList(overload.pools)} share their clients; ${ADVICE}`,
     ]),
   )
 }
@@ -179,7 +179,7 @@ function describeBackoffs({ verdicts: { records }, clock }: Fleet): readonly (re
   })
 }
 
-const MOVES = new LastResult<readonly (readonly [string, Move])[]>()
+const MOVES = new Memo<readonly (readonly [string, ClientMove])[]>()
 
 function toNotes(messages: ReadonlyMap<string, string>): readonly FoundNote[] {
   return [...messages].map(([name, message]) => ({

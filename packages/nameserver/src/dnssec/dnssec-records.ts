@@ -13,9 +13,9 @@ import {
   zoneSoa,
 } from '@windrose/zone'
 import type { Answer } from '../answer.ts'
-import { viewOf } from '../exchange.ts'
+import { dataViewOf } from '../exchange.ts'
 import type { Runtime } from '../runtime.ts'
-import { answered } from '../static/static-answer.ts'
+import { createAnswer } from '../static/static-answer.ts'
 import { clearType } from './proof.ts'
 import { keysFor } from './signer.ts'
 import { signatureLength, writeSignatureData } from './write-proof.ts'
@@ -101,7 +101,7 @@ export function signatureAnswer(runtime: Runtime, owner: Name): Answer | undefin
   const nsec = nodeRrset(found.image, found.node, Rtype.NSEC)
   if (runtime.zoneSigner === undefined || runtime.signer === undefined || nsec < 0) return undefined
   runtime.covered.takeRrset(runtime, nsec, 0)
-  return answered({ answers: signatures(runtime, owner, rrsetTtl(found.image, nsec)) })
+  return createAnswer({ answers: signatures(runtime, owner, rrsetTtl(found.image, nsec)) })
 }
 
 /** The DS RRset of a cut, or the NSEC that proves there is none (RFC 4035 section 3.1.4). */
@@ -116,7 +116,7 @@ function delegationProof(runtime: Runtime): readonly Rr[] {
 function signedRrset(runtime: Runtime, rrset: number, ttl: number, denied: number): readonly Rr[] {
   const { image } = runtime.found
   const records = rrsetRecords(image, rrset).map((record) => ({ ...record, ttl }))
-  if (denied !== 0) clearType(viewOf(records[0]!.rdata), 0, denied)
+  if (denied !== 0) clearType(dataViewOf(records[0]!.rdata), 0, denied)
   runtime.covered.takeRrset(runtime, rrset, denied)
   return [...records, ...signatures(runtime, nodeName(image, rrsetNode(image, rrset)), ttl)]
 }
@@ -125,7 +125,7 @@ function signedRrset(runtime: Runtime, rrset: number, ttl: number, denied: numbe
 function signatures(runtime: Runtime, owner: Name, ttl: number): Rr[] {
   return keysFor(runtime.zoneSigner!, runtime.covered.rtype).map((key) => {
     const rdata = new Uint8Array(signatureLength(runtime, key))
-    writeSignatureData(runtime, key, viewOf(rdata), 0)
+    writeSignatureData(runtime, key, dataViewOf(rdata), 0)
     return { owner, rtype: Rtype.RRSIG, rclass: Rclass.IN, ttl, rdata }
   })
 }

@@ -11,7 +11,7 @@ import {
 } from '@windrose/zone'
 
 /** The result of a lookup. */
-interface Findings {
+interface LookupState {
   readonly found: Lookup
 }
 
@@ -31,7 +31,7 @@ export class Proof {
   readonly #key = new CanonicalKey()
 
   /** Finds the NSEC records for the name that was looked up. `isDenial`: the answer is negative. */
-  find(findings: Findings, name: QnameScan, qtype: number, isDenial: boolean): void {
+  find(findings: LookupState, name: QnameScan, qtype: number, isDenial: boolean): void {
     const { image, node, kind, wildcard, encloserLength } = findings.found
     const apex = apexLength(image)
     const key = this.#key
@@ -52,7 +52,7 @@ export class Proof {
   }
 
   /** Starts a proof with the NSEC that covers the name, and returns it. */
-  cover({ found: { image } }: Findings, name: QnameScan): number {
+  cover({ found: { image } }: LookupState, name: QnameScan): number {
     this.#key.write(name, apexLength(image))
     this.count = 0
     this.denied = 0
@@ -62,13 +62,13 @@ export class Proof {
   }
 
   /** Completes the proof of NXDOMAIN: adds the NSEC that covers the wildcard. */
-  coverWildcard({ found: { image, encloserLength } }: Findings, name: QnameScan): void {
+  coverWildcard({ found: { image, encloserLength } }: LookupState, name: QnameScan): void {
     this.#key.writeWildcard(name, apexLength(image), encloserLength)
     this.#add(findNsec(image, this.#key))
   }
 
   /** The type to remove from the type list of this NSEC RRset, or 0. */
-  deniedBy({ found }: Findings, nsec: number): number {
+  deniedBy({ found }: LookupState, nsec: number): number {
     return this.denied !== 0 && rrsetNode(found.image, nsec) === found.node ? this.denied : 0
   }
 

@@ -14,7 +14,7 @@ import {
   rrsetType,
   type ZoneImage,
 } from '@windrose/zone'
-import { viewOf } from '../exchange.ts'
+import { dataViewOf } from '../exchange.ts'
 import type { Snapshot } from '../snapshot.ts'
 import { WHOAMI_SERVICE } from '../steered/built-in-services.ts'
 import { RECORD_FIXED } from '../steered/compose-variant.ts'
@@ -25,7 +25,7 @@ import type { Signer } from './signer.ts'
 import type { SigningKey } from './signing.ts'
 
 /** The parts of a runtime that are used here. */
-interface Surroundings {
+interface SigningContext {
   readonly snapshot: Snapshot
   readonly found: Lookup
   /** The variant's records as they were copied. */
@@ -48,7 +48,7 @@ export class RrsetToSign {
   originalTtl = 0
   readonly hash: RrsetHash = new RrsetHash()
 
-  takeRrset({ found }: Surroundings, rrset: number, denied: number): void {
+  takeRrset({ found }: SigningContext, rrset: number, denied: number): void {
     const { image } = found
     this.rrset = rrset
     this.#values = undefined
@@ -64,7 +64,7 @@ export class RrsetToSign {
    * Takes the variant in the runtime's slice, or the part of it that is sent. The signature covers the service's largest TTL; the
    * decision's TTL is sent.
    */
-  takeVariant({ snapshot, found, slice }: Surroundings): void {
+  takeVariant({ snapshot, found, slice }: SigningContext): void {
     const { services } = snapshot
     const { image } = found
     const { octets, start, length } = slice
@@ -88,7 +88,7 @@ export class RrsetToSign {
   }
 
   /** Takes records of one RRset that steering returned for the name that was found. */
-  takeValues(surroundings: Surroundings, records: readonly Rr[], originalTtl: number): void {
+  takeValues(surroundings: SigningContext, records: readonly Rr[], originalTtl: number): void {
     const { found } = surroundings
     const { image } = found
     const node = found.node
@@ -98,11 +98,11 @@ export class RrsetToSign {
     this.rtype = records[0]!.rtype
     this.originalTtl = originalTtl
     this.hash.begin(image.view, nodeFolded(image, node), nodeLength(image, node), this.rtype, originalTtl)
-    for (const { rdata } of records) this.hash.add(viewOf(rdata), 0, rdata.length)
+    for (const { rdata } of records) this.hash.add(dataViewOf(rdata), 0, rdata.length)
   }
 
   /** Makes sure that the signer's table holds the signature made with this key. */
-  sign(surroundings: Surroundings, key: SigningKey): void {
+  sign(surroundings: SigningContext, key: SigningKey): void {
     const signer = surroundings.signer!
     // Signatures for a single client are not kept: clients choose the content and could fill the table.
     const isKept = this.rrset >= 0 || surroundings.found.service !== WHOAMI_SERVICE
@@ -121,14 +121,14 @@ export class RrsetToSign {
     if (octets[start] === 1 && octets[start + 1] === 0x2a) this.labels--
   }
 
-  #records({ found, slice }: Surroundings): readonly Rr[] {
+  #records({ found, slice }: SigningContext): readonly Rr[] {
     const { image } = found
     if (this.#values !== undefined) return this.#values
     if (this.rrset < 0) {
       return recordsBetween(slice.octets, slice.start, slice.start + slice.length, nodeName(image, this.node))
     }
     const records = rrsetRecords(image, this.rrset)
-    if (this.denied !== 0) clearType(viewOf(records[0]!.rdata), 0, this.denied)
+    if (this.denied !== 0) clearType(dataViewOf(records[0]!.rdata), 0, this.denied)
     return records
   }
 }

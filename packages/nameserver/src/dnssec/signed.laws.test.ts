@@ -30,7 +30,7 @@ test('every record is signed, and no proof denies records that the same client g
         expectSignatures(response, key)
         // The SOA of a steered name has at most the TTL of the decision. The proof must not outlive it.
         const soa = response.authorities.find(({ rtype }) => rtype === Rtype.SOA)
-        const proofs = response.authorities.filter((one) => isNsec(one) && !provesOnlyWildcard(one, response))
+        const proofs = response.authorities.filter((record) => isNsec(record) && !provesOnlyWildcard(record, response))
         if (soa !== undefined) expect(proofs.filter(({ ttl }) => ttl > soa.ttl).map(formatRr)).toEqual([])
       }
       const records = responses.flatMap(({ answers, authorities }) => [...answers, ...authorities])
@@ -60,7 +60,9 @@ test('behind a wildcard CNAME, only the denial of a steered name has the TTL of 
     signed: { 'example.org.': key },
   })
   const response = fixture.ask('a.c.example.org. A', { dnssecOk: true, tcp: true })
-  expect(response.authorities.filter(isNsec).map((one) => [formatRr(one), provesOnlyWildcard(one, response)])).toEqual([
+  expect(
+    response.authorities.filter(isNsec).map((record) => [formatRr(record), provesOnlyWildcard(record, response)]),
+  ).toEqual([
     ['*.c.example.org. 60 IN NSEC www.example.org. CNAME RRSIG NSEC', true],
     ['www.example.org. 5 IN NSEC example.org. AAAA RRSIG NSEC', false],
   ])
@@ -164,7 +166,9 @@ function lists(nsec: Rr, rtype: number): boolean {
 /** Whether a name is between the owner and the next name. For the last NSEC the next name is the apex. */
 function covers(nsec: Rr, name: Name): boolean {
   const next = nextOf(nsec)
-  const apex = ['example.org.', 'example.com.'].map((text) => readName(text) as Name).find((one) => isWithin(name, one))
+  const apex = ['example.org.', 'example.com.']
+    .map((text) => readName(text) as Name)
+    .find((zone) => isWithin(name, zone))
   if (apex === undefined || !isWithin(nsec.owner, apex)) return false
   return compareNames(nsec.owner, name) < 0 && (equalNames(next, apex) || compareNames(name, next) < 0)
 }

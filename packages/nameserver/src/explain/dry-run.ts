@@ -1,7 +1,7 @@
 import { composeMessage, MESSAGE_OCTETS_MAX, type Message, parseMessage, queryMessage } from '@windrose/dns'
 import { type Circle, type Decision, FEW, type Service, type Variant } from '@windrose/steering'
 import { Exchange } from '../exchange.ts'
-import { isServed } from '../is-served.ts'
+import { isInServedZone } from '../is-served.ts'
 import { SILENCE } from '../respond.ts'
 import { ambientFrom, Runtime } from '../runtime.ts'
 import type { Snapshot } from '../snapshot.ts'
@@ -73,24 +73,24 @@ export class DryRun {
   source(question: ComposedQuestion): AnswerSource {
     this.#ask(question, [])
     const { query, reply } = this.#exchange
-    return { key: this.#keyOf(question), scope: query.subnetLength === 0 ? undefined : reply.scope }
+    return { key: this.#resolverKey(question), scope: query.subnetLength === 0 ? undefined : reply.scope }
   }
 
-  #keyOf({ resolver }: ComposedQuestion): string {
+  #resolverKey({ resolver }: ComposedQuestion): string {
     const { names, decisions } = this.#journal
     // The key needs the exact client here: whoami prints it, and a CNAME may lead to a name steered by other client classes.
     if (names.some(({ kind }) => kind === 'whoami') || decisions.some(({ decision }) => this.#leadsOn(decision))) {
       const { subnetFamily, subnetSource, subnetAddress } = this.#exchange.query
       return [subnetFamily, subnetSource, subnetAddress.join('.'), resolver.join('.')].join(' ')
     }
-    return decisions.map((one) => [one.service.index, one.clientClass, one.picked?.variant].join(' ')).join(', ')
+    return decisions.map((made) => [made.service.index, made.clientClass, made.picked?.variant].join(' ')).join(', ')
   }
 
   /** Whether an answer may be a CNAME to a name in our own zones. */
   #leadsOn({ variants }: Decision): boolean {
     const { zones } = this.#runtime.snapshot
     return variants.some(({ endpoints }) =>
-      endpoints.some(({ kind, target }) => kind === 'name' && isServed(zones, target)),
+      endpoints.some(({ kind, target }) => kind === 'name' && isInServedZone(zones, target)),
     )
   }
 
@@ -112,7 +112,7 @@ export class DryRun {
         answers.push({ share, response })
         return
       }
-      for (const one of listDraws(drawn.decision)) explore([...draws, one.draw], share * one.share)
+      for (const option of listDraws(drawn.decision)) explore([...draws, option.draw], share * option.share)
     }
     explore([], 1)
     return answers

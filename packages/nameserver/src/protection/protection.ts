@@ -1,4 +1,4 @@
-import { type Exchange, viewOf } from '../exchange.ts'
+import { dataViewOf, type Exchange } from '../exchange.ts'
 import type { ResponseSettings } from '../settings.ts'
 import { GainLimit } from './gain-limit.ts'
 
@@ -26,7 +26,7 @@ export class Protection {
 
   constructor(memory: ProtectionMemory) {
     this.gains = new GainLimit(memory.gains)
-    this.#ownSecrets = [viewOf(memory.cookieSecret)]
+    this.#ownSecrets = [dataViewOf(memory.cookieSecret)]
   }
 
   /** Sets the time, in milliseconds since 1970. Transports call it before each batch. */
@@ -40,7 +40,7 @@ export class Protection {
     if (settings !== this.#settings) {
       this.#settings = settings
       this.knownCookies.clear()
-      this.#secrets = settings.cookieSecrets.length > 0 ? settings.cookieSecrets.map(viewOf) : this.#ownSecrets
+      this.#secrets = settings.cookieSecrets.length > 0 ? settings.cookieSecrets.map(dataViewOf) : this.#ownSecrets
     }
     return this.#secrets
   }

@@ -1,4 +1,4 @@
-import { viewOf } from '../exchange.ts'
+import { dataViewOf } from '../exchange.ts'
 import { siphash } from './siphash.ts'
 
 test('SipHash matches the vectors of its authors, for every length of the last word', () => {
@@ -6,7 +6,7 @@ test('SipHash matches the vectors of its authors, for every length of the last w
   const message = Uint8Array.from({ length: 16 }, (_, i) => i)
   const out = new DataView(new ArrayBuffer(8))
   const hashes = [0, 1, 7, 8, 15].map((length) => {
-    siphash(viewOf(message), length, viewOf(key), out, 0)
+    siphash(dataViewOf(message), length, dataViewOf(key), out, 0)
     return out.getBigUint64(0, true).toString(16)
   })
   // From the paper's appendix A, and the vectors of the reference program.

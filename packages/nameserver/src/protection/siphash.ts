@@ -67,8 +67,8 @@ export function siphash(message: DataView, length: number, key: DataView, out: D
 /**
  * The carry from adding two low halves. Avoids a comparison, because the processor would mispredict the branch half of the time.
  */
-function carry(one: number, other: number, sum: number): number {
-  return ((one & other) | ((one | other) & ~sum)) >>> 31
+function carry(a: number, b: number, sum: number): number {
+  return ((a & b) | ((a | b) & ~sum)) >>> 31
 }
 
 /** Four octets; octets after the end of the message are 0. */

@@ -10,12 +10,12 @@ export interface TsigKey {
 }
 
 /** Compares two configured keys. Keys of different zones may have the same name. */
-export function isSameKey(one: TsigKey, other: TsigKey): boolean {
+export function isSameKey(a: TsigKey, b: TsigKey): boolean {
   return (
-    equalNames(one.name, other.name) &&
-    one.algorithm === other.algorithm &&
-    one.secret.length === other.secret.length &&
-    one.secret.every((octet, i) => octet === other.secret[i])
+    equalNames(a.name, b.name) &&
+    a.algorithm === b.algorithm &&
+    a.secret.length === b.secret.length &&
+    a.secret.every((octet, i) => octet === b.secret[i])
   )
 }
 

@@ -3,7 +3,7 @@ import type { QnameScan } from '@windrose/zone'
 import type { Exchange } from '../exchange.ts'
 import { writeAnswer, writeEmpty } from '../response/write-response.ts'
 import type { Runtime } from '../runtime.ts'
-import { answered } from '../static/static-answer.ts'
+import { createAnswer } from '../static/static-answer.ts'
 import { HEADER_LENGTH } from '../wire/parse-query.ts'
 import { asciiOctets, textRdata } from '../wire/text-record.ts'
 
@@ -17,7 +17,7 @@ export function answerChaos(exchange: Exchange, runtime: Runtime): number {
   if (text.length === 0) return writeEmpty(exchange, runtime, Rcode.REFUSED, 0)
   const owner = packet.slice(HEADER_LENGTH, HEADER_LENGTH + query.qname.length)
   const record = { owner, rtype: Rtype.TXT, rclass: Rclass.CH, ttl: 0, rdata: textRdata([text]) }
-  return writeAnswer(exchange, runtime, answered({ authoritative: false, answers: [record] }))
+  return writeAnswer(exchange, runtime, createAnswer({ authoritative: false, answers: [record] }))
 }
 
 function textFor(qname: QnameScan, runtime: Runtime): Uint8Array {

@@ -35,7 +35,7 @@ export function hintedRecords(exchange: Exchange, runtime: Runtime, owner: Name)
     let pool = -1
     for (const { isIpv6, key } of FAMILIES) {
       const variant = steer(exchange, runtime, service, isIpv6, pool)
-      const records = addressRecords(runtime, variant, owner)
+      const records = variantAddressRecords(runtime, variant, owner)
       if (records.length === 0) continue
       pool = runtime.cache.poolOf(variant)
       const shown = mayShorten(runtime.cache, variant) ? records.slice(0, HINTS_MAX) : records
@@ -69,7 +69,7 @@ const FAMILIES = [
 ] as const
 
 /** The address records of a cached variant; empty if the service answers with a CNAME or with nothing. */
-export function addressRecords({ cache }: Runtime, variant: number, owner: Name): readonly Rr[] {
+export function variantAddressRecords({ cache }: Runtime, variant: number, owner: Name): readonly Rr[] {
   const isAddresses = variant > 0 && cache.entries[variant + Variant.kind] === VariantKind.addresses
   return isAddresses ? variantRecords(cache, variant, owner) : []
 }

@@ -6,7 +6,7 @@ import { BodyHalf, bodyHalf } from '../static/body-image.ts'
 import { rrsetAnswer } from '../static/static-answer.ts'
 import { steer } from '../steered/steer.ts'
 import { pointsAtHosts, steeredHosts } from '../steered/steered-hosts.ts'
-import { addressRecords } from './hinted-records.ts'
+import { variantAddressRecords } from './hinted-records.ts'
 
 /**
  * Whether the RRset that was found has steered hosts whose addresses this client gets. The hosts were looked up when the body was
@@ -34,7 +34,7 @@ export function hostsAnswer(exchange: Exchange, runtime: Runtime, owner: Name): 
     if (service === undefined) continue
     if (journal !== undefined) journal.hinted = host
     for (const rtype of [Rtype.A, Rtype.AAAA]) {
-      additionals.push(...addressRecords(runtime, steer(exchange, runtime, service, rtype === Rtype.AAAA), host))
+      additionals.push(...variantAddressRecords(runtime, steer(exchange, runtime, service, rtype === Rtype.AAAA), host))
     }
   }
   return { ...answer, additionals }

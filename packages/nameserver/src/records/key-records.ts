@@ -11,7 +11,7 @@ import { templateOf } from './template-of.ts'
 
 /** What a key may do in a zone; undefined if it sets no endpoints there. */
 export function findSiteKey({ settings }: Snapshot, apex: Name, key: TsigKey): SiteKey | undefined {
-  return settings.siteKeys?.find((one) => equalNames(one.apex, apex) && isSameKey(one.key, key))
+  return settings.siteKeys?.find((siteKey) => equalNames(siteKey.apex, apex) && isSameKey(siteKey.key, key))
 }
 
 /** A name as sources write it: in lower case, and without the final dot. */
@@ -45,7 +45,7 @@ export function listOfName(snapshot: Snapshot, rule: SiteKey, owner: Name, found
 }
 
 /** The records for addresses that spaces separate. */
-export function addressRecords(owner: Name, rtype: number, ttl: number, addresses: string): readonly Rr[] {
+export function parseAddressRecords(owner: Name, rtype: number, ttl: number, addresses: string): readonly Rr[] {
   return addresses.split(' ').map((address) => ({ owner, rtype, rclass: Rclass.IN, ttl, rdata: readAddress(address)! }))
 }
 
@@ -62,7 +62,7 @@ export function* keyRecords(snapshot: Snapshot, rule: SiteKey): Generator<readon
       for (const [name, written] of byName ?? [[service, addresses]]) {
         const owner = readName(`${name}.`)
         if (!('problem' in owner) && leadsTo(snapshot, rule, owner, service))
-          yield addressRecords(owner, rtype, ttl, written)
+          yield parseAddressRecords(owner, rtype, ttl, written)
       }
     }
   }

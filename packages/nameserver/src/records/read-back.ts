@@ -6,10 +6,10 @@ import type { TsigKey } from '../protection/tsig.ts'
 import { writeAnswer, writeEmpty } from '../response/write-response.ts'
 import type { Runtime } from '../runtime.ts'
 import { updatedRrsetKey } from '../snapshot.ts'
-import { answered, negativeAnswer } from '../static/static-answer.ts'
+import { createAnswer, negativeAnswer } from '../static/static-answer.ts'
 import { addExtendedError, InfoCode } from '../wire/extended-error.ts'
 import { HEADER_LENGTH } from '../wire/parse-query.ts'
-import { addressRecords, findSiteKey, listOfName } from './key-records.ts'
+import { findSiteKey, listOfName, parseAddressRecords } from './key-records.ts'
 
 /**
  * Answers a site's key with the addresses that it has set, healthy or not. Tools such as Terraform compare them with what they
@@ -36,5 +36,9 @@ export function readBack(exchange: Exchange, runtime: Runtime, key: TsigKey): nu
   }
   const rrset = snapshot.updated?.get(updatedRrsetKey({ ...rule, service }, rtype))
   if (rrset === undefined) return writeAnswer(exchange, runtime, negativeAnswer(found.image, 0))
-  return writeAnswer(exchange, runtime, answered({ answers: addressRecords(owner, rtype, rrset.ttl, rrset.addresses) }))
+  return writeAnswer(
+    exchange,
+    runtime,
+    createAnswer({ answers: parseAddressRecords(owner, rtype, rrset.ttl, rrset.addresses) }),
+  )
 }

@@ -1,4 +1,4 @@
-import { Blocks, openZones } from '@windrose/zone'
+import { BlockViews, openZones } from '@windrose/zone'
 import { Fixture, lines } from '../testing/fixture.ts'
 import { BODY_WORDS, Body, BodyHalf, bodyHalf, negativeBody } from './body-image.ts'
 
@@ -69,7 +69,7 @@ describe('composed bodies', () => {
 
 test('the body image is in shared memory, with two bodies in each cache line', () => {
   const { snapshot } = new Fixture({ zones: { 'example.org.': 'www A 192.0.2.1\n' } })
-  const bodies = new Blocks(snapshot.bodies).at(0)
+  const bodies = new BlockViews(snapshot.bodies).at(0)
   expect(bodies.words.buffer).toBeInstanceOf(SharedArrayBuffer)
   expect(BODY_WORDS * 4).toBe(32)
   const halves = [...Object.values(Body).flatMap((word) => [2 * word, 2 * word + 1]), ...Object.values(BodyHalf)]

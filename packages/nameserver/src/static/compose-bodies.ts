@@ -13,6 +13,7 @@ import {
   APEX,
   type BlockList,
   BuildCache,
+  copyRdataOf,
   findName,
   listBlocks,
   nodeFolded,
@@ -22,7 +23,6 @@ import {
   openZones,
   ownerName,
   rdataLength,
-  rdataOf,
   rdataStart,
   recordsAt,
   rrsetCount,
@@ -33,7 +33,7 @@ import {
   type ZoneImage,
   type ZoneSet,
 } from '@windrose/zone'
-import { isServed } from '../is-served.ts'
+import { isInServedZone } from '../is-served.ts'
 import { RECORD_FIXED } from '../steered/compose-variant.ts'
 import { hasHints } from '../steered/service-binding.ts'
 import { steeredHosts } from '../steered/steered-hosts.ts'
@@ -69,7 +69,7 @@ export function composeBodies(zones: ZoneSet, kept?: KeptBodies): BlockList {
     return described.getOrInsertComputed(host, () =>
       describeHost(
         zones,
-        Uint8Array.from(host, (one) => one.charCodeAt(0)),
+        Uint8Array.from(host, (character) => character.charCodeAt(0)),
       ),
     )
   }
@@ -118,7 +118,7 @@ function composeRrset(zones: ZoneSet, image: ZoneImage, rrset: number, store: Bo
 }
 
 function leadsOn(zones: ZoneSet, image: ZoneImage, rrset: number): boolean {
-  if (rrsetType(image, rrset) === Rtype.CNAME) return isServed(zones, rdataOf(image, rrset, 0))
+  if (rrsetType(image, rrset) === Rtype.CNAME) return isInServedZone(zones, copyRdataOf(image, rrset, 0))
   return hasHints(zones, image, rrset) || steeredHosts(zones, image, rrset).length > 0
 }
 
@@ -127,7 +127,7 @@ function foreignHosts(zones: ZoneSet, image: ZoneImage, rrset: number): readonly
   const rtype = rrsetType(image, rrset)
   const hosts: Name[] = []
   for (let i = 0; NAMES_HOSTS.has(rtype) && i < rrsetSize(image, rrset); i++) {
-    const host = nameInRdata(rtype, rdataOf(image, rrset, i))
+    const host = nameInRdata(rtype, copyRdataOf(image, rrset, i))
     if (host !== undefined && (findName(zones, host)?.image ?? image) !== image) hosts.push(host)
   }
   return hosts

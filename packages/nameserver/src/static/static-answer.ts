@@ -24,7 +24,7 @@ export function rrsetAnswer(zones: ZoneSet, image: ZoneImage, rrset: number, own
 /** An RRset as the answer, with the addresses of the names in its rdata. */
 function positiveAnswer(zones: ZoneSet, image: ZoneImage, rrset: number, owner: Name): Answer {
   const answers = rrsetRecords(image, rrset, owner)
-  return answered({ answers, additionals: pointsAtHosts(answers) ? targetAddresses(zones, answers) : [] })
+  return createAnswer({ answers, additionals: pointsAtHosts(answers) ? targetAddresses(zones, answers) : [] })
 }
 
 /** The delegation at a cut: its NS RRset, and glue (RFC 1034 4.3.2 step 3b, RFC 9471). */
@@ -32,7 +32,7 @@ function referralAnswer(zones: ZoneSet, image: ZoneImage, cutNs: number): Answer
   const cut = ownerName(image, cutNs)
   const authorities = rrsetRecords(image, cutNs)
   const addresses = targetAddresses(zones, authorities)
-  return answered({
+  return createAnswer({
     authoritative: false,
     authorities,
     glue: addresses.filter((address) => isWithin(address.owner, cut)),
@@ -43,7 +43,7 @@ function referralAnswer(zones: ZoneSet, image: ZoneImage, cutNs: number): Answer
 /** NODATA: the zone's SOA, with the negative TTL of RFC 2308 5, but at most `max` seconds. */
 export function negativeAnswer(image: ZoneImage, max: number = TTL_MAX): Answer {
   const ttl = Math.min(max, negativeTtl(image))
-  return answered({ authorities: rrsetRecords(image, zoneSoa(image)).map((soa): Rr => ({ ...soa, ttl })) })
+  return createAnswer({ authorities: rrsetRecords(image, zoneSoa(image)).map((soa): Rr => ({ ...soa, ttl })) })
 }
 
 /** The answer to ANY at a name with records and no CNAME: one HINFO that states why the answer is incomplete (RFC 8482 4.2). */
@@ -55,7 +55,7 @@ export function anyRecord(owner: Name, ttl = 3600): Rr {
 const RFC8482: Uint8Array = textRdata([asciiOctets('RFC8482'), new Uint8Array(0)])
 
 /** An authoritative answer with these parts, and empty otherwise. */
-export function answered(parts: Partial<Answer>): Answer {
+export function createAnswer(parts: Partial<Answer>): Answer {
   return {
     rcode: Rcode.NOERROR,
     authoritative: true,

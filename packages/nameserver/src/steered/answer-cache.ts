@@ -7,13 +7,13 @@ import {
   type Endpoint,
   type Variant as SteeredVariant,
 } from '@windrose/steering'
-import { viewOf } from '../exchange.ts'
-import { isServed } from '../is-served.ts'
+import { dataViewOf } from '../exchange.ts'
+import { isInServedZone } from '../is-served.ts'
 import type { Snapshot } from '../snapshot.ts'
 import { composedFor, countRecords, hasCname, listComposed, mayShorten } from './answer-shape.ts'
 import { bucketVariant, bucketWords, countBuckets, equalWords, writeBuckets } from './bucket-words.ts'
-import { BASIC_ROOM, type Room, roomFor } from './cache-room.ts'
-import { ENTRY_WORDS, Entry, EntryFlag, flagsOf, VARIANT_WORDS, Variant, VariantKind } from './cache-words.ts'
+import { BASIC_CACHE_SIZE, type CacheSize, cacheSizeFor } from './cache-room.ts'
+import { ENTRY_WORDS, Entry, EntryFlag, entryFlagsOf, VARIANT_WORDS, Variant, VariantKind } from './cache-words.ts'
 import { COHORT_WORDS, linkCohort } from './cohort-words.ts'
 import { composeRecords, RECORD_FIXED, recordsLength } from './compose-variant.ts'
 import { KnownVariants } from './known-variants.ts'
@@ -54,11 +54,11 @@ export class AnswerCache {
   /** Positions of bucket tables, by their hash. */
   readonly #tables = new Map<number, number>()
   readonly #known = new KnownVariants()
-  #room: Room = BASIC_ROOM
+  #room: CacheSize = BASIC_CACHE_SIZE
   #entries: Int32Array = new Int32Array(ENTRY_WORDS * 64)
   #entryEnd: number = FIRST_ENTRY
-  #bodies: Uint8Array = new Uint8Array(BASIC_ROOM.octets >> 7)
-  #view: DataView = viewOf(this.#bodies)
+  #bodies: Uint8Array = new Uint8Array(BASIC_CACHE_SIZE.octets >> 7)
+  #view: DataView = dataViewOf(this.#bodies)
   #bodyEnd = 0
 
   constructor(snapshot: Snapshot) {
@@ -158,7 +158,7 @@ export class AnswerCache {
     const entries = this.#entries
     const isShortened = mayShorten(this.#snapshot.services[service]!)
     entries[entry + Entry.epoch] = key.epoch
-    entries[entry + Entry.flags] = flagsOf(decision) | (isShortened ? EntryFlag.mayShorten : 0)
+    entries[entry + Entry.flags] = entryFlagsOf(decision) | (isShortened ? EntryFlag.mayShorten : 0)
     entries[entry + Entry.ttl] = ttl
     entries[entry + Entry.variants] = variants.length
     entries[entry + Entry.first] = this.#known.keep({ service, variants, ttl }, () => this.#compose(entry, decision))
@@ -298,7 +298,7 @@ export class AnswerCache {
   #kindOf({ endpoints: [first] }: SteeredVariant): VariantKind {
     if (first?.kind !== 'name') return VariantKind.addresses
     if (first.isAlias === true) return VariantKind.alias
-    return isServed(this.#snapshot.zones, first.target) ? VariantKind.chain : VariantKind.cname
+    return isInServedZone(this.#snapshot.zones, first.target) ? VariantKind.chain : VariantKind.cname
   }
 
   /** Writes a table at the end, which must have room for it, and keeps it there only if it is new. Returns its position. */
@@ -348,7 +348,7 @@ export class AnswerCache {
   #makeRoom(words: number, octets: number): void {
     const isFull = (): boolean =>
       this.#entryEnd + words > this.#room.words || this.#bodyEnd + octets > this.#room.octets
-    if (isFull()) this.#room = roomFor(this.#snapshot.services)
+    if (isFull()) this.#room = cacheSizeFor(this.#snapshot.services)
     if (isFull()) this.#forget()
     const entryEnd = this.#entryEnd + words
     const bodyEnd = this.#bodyEnd + octets
@@ -359,7 +359,7 @@ export class AnswerCache {
       const grown = new Uint8Array(Math.max(bodyEnd, Math.min(this.#room.octets, this.#bodies.length * 2)))
       grown.set(this.#bodies)
       this.#bodies = grown
-      this.#view = viewOf(grown)
+      this.#view = dataViewOf(grown)
     }
   }
 }

@@ -79,8 +79,8 @@ describe('the answer cache', () => {
 
   test('the cache distinguishes bucket tables with the same hash', () => {
     const cache = new AnswerCache(server.snapshot)
-    const [one, other] = collidingBuckets()
-    const entries = [one, other].map((buckets) => putBuckets(cache, buckets))
+    const [first, other] = collidingBuckets()
+    const entries = [first, other].map((buckets) => putBuckets(cache, buckets))
     const variants = entries.map((entry) => cache.variantOf(entry, 0) - entry)
     expect(variants[0]).not.toBe(variants[1])
   })
@@ -96,10 +96,10 @@ function collidingBuckets(): [Uint8Array, Uint8Array] {
     return table
   }
   const step = (hash: number, word: number): number => Math.imul(hash ^ word, 0x01000193) ^ (hash >>> 15)
-  const one = step(0, 1)
+  const first = step(0, 1)
   const other = step(0, 2)
   // 0x359c449b is the inverse of 0x01000193.
-  const second = other ^ Math.imul(step(one, 0) ^ (other >>> 15), 0x359c449b)
+  const second = other ^ Math.imul(step(first, 0) ^ (other >>> 15), 0x359c449b)
   const tables: [Uint8Array, Uint8Array] = [buckets(1, 0), buckets(2, second)]
   expect(writeBuckets(tables[0], words, 0)).toBe(writeBuckets(tables[1], words, 0))
   return tables

@@ -39,8 +39,8 @@ export function writeBuckets(buckets: BucketTable, words: Int32Array, table: num
 }
 
 /** Whether two ranges of an array have the same words. */
-export function equalWords(words: Int32Array, one: number, other: number, length: number): boolean {
-  for (let i = 0; i < length; i++) if (words[one + i] !== words[other + i]) return false
+export function equalWords(words: Int32Array, a: number, b: number, length: number): boolean {
+  for (let i = 0; i < length; i++) if (words[a + i] !== words[b + i]) return false
   return true
 }
 

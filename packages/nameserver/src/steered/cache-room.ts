@@ -2,17 +2,17 @@ import { FEW, FINE_BUCKETS, type Service } from '@windrose/steering'
 import { VARIANT_WORDS } from './cache-words.ts'
 
 /** A size of the two stores of the answer cache. */
-export interface Room {
+export interface CacheSize {
   readonly words: number
   readonly octets: number
 }
 
 /** The size without large pools. 8 MB hold over 100,000 variants of two IPv4 addresses. */
-export const BASIC_ROOM: Room = { words: 4 << 20, octets: 8 << 20 }
+export const BASIC_CACHE_SIZE: CacheSize = { words: 4 << 20, octets: 8 << 20 }
 
 /** How large the stores may grow. Large pools add room for their answers, so that these do not displace each other all the time. */
-export function roomFor(services: readonly Service[]): Room {
-  let { words, octets } = BASIC_ROOM
+export function cacheSizeFor(services: readonly Service[]): CacheSize {
+  let { words, octets } = BASIC_CACHE_SIZE
   for (const { pools, answers, steps } of services) {
     const count = pools.reduce((sum, { endpoints }) => sum + endpoints.length, 0)
     if (count <= FEW) continue

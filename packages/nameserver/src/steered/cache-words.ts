@@ -14,7 +14,7 @@ export const Entry = { epoch: 0, flags: 1, ttl: 2, variants: 3, first: 4, seed: 
 export const EntryFlag = { dependsOnClient: 1, byClient: 2, servfail: 4, mayShorten: 8, moves: 16, cohort: 32 } as const
 
 /** The flags that follow from a decision alone. */
-export function flagsOf({ dependsOnClient, buckets, empty, variants }: Decision): number {
+export function entryFlagsOf({ dependsOnClient, buckets, empty, variants }: Decision): number {
   return (
     (dependsOnClient ? EntryFlag.dependsOnClient : 0) |
     (buckets === undefined ? 0 : EntryFlag.byClient) |

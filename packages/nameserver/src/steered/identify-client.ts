@@ -3,7 +3,7 @@ import { type ClientMap, SPECIAL_CLASS } from '@windrose/steering'
 import type { Exchange } from '../exchange.ts'
 
 /** The client as steering sees it. One per thread, overwritten by each query. */
-export class Client {
+export class SteeredClient {
   /** Index into the client map's classes. */
   clientClass = 0
   /** Prefix length for which the class is valid, in the address family of the client subnet. */
@@ -20,11 +20,11 @@ export class Client {
  * scope 1, even if one leaf covers its whole address family: scope 0 would make the answer valid for all clients of both
  * families.
  */
-export function identifyClient(exchange: Exchange, map: ClientMap, client: Client): void {
+export function identifyClient(exchange: Exchange, map: ClientMap, client: SteeredClient): void {
   const { query } = exchange
   let scope = 0
   if (query.bySubnet) {
-    placeClient(client, query.subnetAddress, query.subnetFamily === 1 ? 4 : 6, map)
+    classifyAddress(client, query.subnetAddress, query.subnetFamily === 1 ? 4 : 6, map)
     if (client.scope === 0) client.scope = 1
     if (client.clientClass !== SPECIAL_CLASS) return
     scope = client.scope
@@ -37,7 +37,7 @@ export function identifyClient(exchange: Exchange, map: ClientMap, client: Clien
 }
 
 /** Looks an address up. An IPv6 address with an embedded IPv4 address is looked up as that IPv4 address. */
-export function placeClient(client: Client, octets: Uint8Array, family: 4 | 6, map: ClientMap): void {
+export function classifyAddress(client: SteeredClient, octets: Uint8Array, family: 4 | 6, map: ClientMap): void {
   const embedded = family === 6 ? embeddedIpv4(octets, 0, client.embedded) : 0
   const address = embedded > 0 ? client.embedded : octets
   const version = embedded > 0 ? 4 : family

@@ -35,16 +35,16 @@ function addToHash(hash: number, { endpoints, share, from = -1 }: Variant): numb
   return mixHash(hash + (endpoints[0]?.index ?? -1)) ^ mixHash(from + share * 2 ** 30)
 }
 
-function areEqual(one: readonly Variant[], other: readonly Variant[]): boolean {
-  return one === other || (one.length === other.length && one.every((variant, i) => isEqual(variant, other[i]!)))
+function areEqual(a: readonly Variant[], b: readonly Variant[]): boolean {
+  return a === b || (a.length === b.length && a.every((variant, i) => isEqual(variant, b[i]!)))
 }
 
-function isEqual(one: Variant, other: Variant): boolean {
+function isEqual(a: Variant, b: Variant): boolean {
   return (
-    one.share === other.share &&
-    one.from === other.from &&
-    one.turn?.circle.hash === other.turn?.circle.hash &&
-    one.endpoints.length === other.endpoints.length &&
-    one.endpoints.every((endpoint, i) => endpoint === other.endpoints[i])
+    a.share === b.share &&
+    a.from === b.from &&
+    a.turn?.circle.hash === b.turn?.circle.hash &&
+    a.endpoints.length === b.endpoints.length &&
+    a.endpoints.every((endpoint, i) => endpoint === b.endpoints[i])
   )
 }

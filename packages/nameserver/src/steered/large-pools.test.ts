@@ -4,7 +4,7 @@ import { composeQuery, Fixture, parse } from '../testing/fixture.ts'
 import type { ServiceSource } from '../testing/fixture-services.ts'
 import { AnswerCache } from './answer-cache.ts'
 import { countSigned } from './answer-shape.ts'
-import { roomFor } from './cache-room.ts'
+import { cacheSizeFor } from './cache-room.ts'
 import { Entry } from './cache-words.ts'
 
 const addresses = (count: number): string[] => Array.from({ length: count }, (_, i) => `10.0.${i >> 8}.${i & 255}`)
@@ -74,7 +74,7 @@ describe('a large pool', () => {
 
   test('the cache may grow by a bounded amount for each of its endpoints', () => {
     const octetsFor = (count: number): number =>
-      roomFor(serve({ pools: { fra: addresses(count) }, answers: 8 }).snapshot.services).octets - 2 ** 23
+      cacheSizeFor(serve({ pools: { fra: addresses(count) }, answers: 8 }).snapshot.services).octets - 2 ** 23
     expect([64, 1000, 2000].map(octetsFor)).toEqual([0, 896_000, 1_792_000])
   })
 

@@ -77,7 +77,7 @@ test('A and AAAA lead to the same site while a full site passes clients on, and 
   })
   for (const all of [byClient, byName, byTime]) {
     expect([...new Set(all)].sort()).toEqual([stays, moved])
-    expect(all.filter((one) => one === stays).length / 300).toBeCloseTo(0.4, 1)
+    expect(all.filter((answer) => answer === stays).length / 300).toBeCloseTo(0.4, 1)
   }
 })
 

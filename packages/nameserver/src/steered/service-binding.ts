@@ -1,9 +1,9 @@
 import { type Name, nameKey, nameLength, Rtype } from '@windrose/dns'
 import {
+  copyRdataOf,
   findName,
   nodeService,
   ownerName,
-  rdataOf,
   rrsetNode,
   rrsetSize,
   rrsetType,
@@ -29,9 +29,9 @@ export function steeredTargets(
 ): readonly { readonly target: Name; readonly service: number }[] {
   const found = new Map<string, { readonly target: Name; readonly service: number }>()
   for (let i = 0; i < rrsetSize(image, rrset); i++) {
-    const target = serviceTarget(rdataOf(image, rrset, i))
+    const target = serviceTarget(copyRdataOf(image, rrset, i))
     if (target === undefined) continue
-    const service = target.length === 1 ? nodeService(image, rrsetNode(image, rrset)) : serviceOf(zones, target)
+    const service = target.length === 1 ? nodeService(image, rrsetNode(image, rrset)) : steeringServiceOf(zones, target)
     const name = target.length === 1 ? owner : target
     if (service >= 0) found.set(nameKey(name), { target: name, service })
   }
@@ -50,7 +50,7 @@ export function serviceTarget(rdata: Uint8Array): Name | undefined {
 }
 
 /** The service that steers exactly this name, or -1. */
-export function serviceOf(zones: ZoneSet, name: Name): number {
+export function steeringServiceOf(zones: ZoneSet, name: Name): number {
   const found = findName(zones, name)
   return found === undefined || found.node < 0 ? -1 : nodeService(found.image, found.node)
 }

@@ -1,6 +1,6 @@
 import { type Name, nameInRdata, nameKey, Rtype } from '@windrose/dns'
-import { rdataOf, rrsetSize, rrsetType, type ZoneImage, type ZoneSet } from '@windrose/zone'
-import { serviceOf } from './service-binding.ts'
+import { copyRdataOf, rrsetSize, rrsetType, type ZoneImage, type ZoneSet } from '@windrose/zone'
+import { steeringServiceOf } from './service-binding.ts'
 
 /** The steered names among the hosts of an MX or SRV RRset, without duplicates, each with the number of its service. */
 export function steeredHosts(
@@ -11,9 +11,9 @@ export function steeredHosts(
   if (!pointsAtHosts(rrsetType(image, rrset))) return []
   const found = new Map<string, { readonly host: Name; readonly service: number }>()
   for (let i = 0; i < rrsetSize(image, rrset) && found.size < HOSTS_MAX; i++) {
-    const host = nameInRdata(rrsetType(image, rrset), rdataOf(image, rrset, i))
+    const host = nameInRdata(rrsetType(image, rrset), copyRdataOf(image, rrset, i))
     // A root target means "no such service" (RFC 2782, RFC 7505).
-    const service = host === undefined || host.length === 1 ? -1 : serviceOf(zones, host)
+    const service = host === undefined || host.length === 1 ? -1 : steeringServiceOf(zones, host)
     if (host !== undefined && service >= 0) found.set(nameKey(host), { host, service })
   }
   return [...found.values()]

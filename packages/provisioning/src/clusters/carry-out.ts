@@ -1,11 +1,11 @@
 import { existsSync, mkdirSync, readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import { reasonOf, replaceFileSync } from '@windrose/system'
+import { describeFileError, replaceFileSync } from '@windrose/system'
 import { CommandFailure } from '@windrose/terminal'
 import { agentAt, machineOf } from '../folder/member.ts'
 import type { NewFile } from '../folder/write-new-files.ts'
-import { type Step, step } from '../steps/step.ts'
-import { type Cluster, SECRET_FILE, VALUES_FILE } from './cluster-folder.ts'
+import { type FleetStep, step } from '../steps/step.ts'
+import { type ClusterMember, SECRET_FILE, VALUES_FILE } from './cluster-folder.ts'
 
 /* How the files of the folder get to their places. windrose itself contacts no cluster. */
 
@@ -25,14 +25,16 @@ export function writeDerived(dir: string, files: readonly NewFile[]): string[] {
       mkdirSync(dirname(file), { recursive: true })
       replaceFileSync(file, text, { mode: isSecret ? 0o600 : 0o644 })
     } catch (error) {
-      throw new CommandFailure(`cannot write ${file}: ${reasonOf(error)}. Repair that, and run "windrose fleet sync"`)
+      throw new CommandFailure(
+        `cannot write ${file}: ${describeFileError(error)}. Repair that, and run "windrose fleet sync"`,
+      )
     }
     return path
   })
 }
 
 /** The step that installs the chart in each cluster. */
-export function installStep(clusters: readonly Cluster[]): Step {
+export function installStep(clusters: readonly ClusterMember[]): FleetStep {
   return step(
     'Run each line against its cluster, one after the other. CHART is the chart of windrose:',
     ...clusters.map(
@@ -43,7 +45,7 @@ export function installStep(clusters: readonly Cluster[]): Step {
 }
 
 /** The steps that set up the agents. */
-export function agentSteps(vantages: readonly string[]): Step[] {
+export function agentSteps(vantages: readonly string[]): FleetStep[] {
   if (vantages.length === 0) return []
   return [
     step(

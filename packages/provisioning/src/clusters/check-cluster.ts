@@ -6,10 +6,10 @@ import { CommandFailure, reportProblems } from '@windrose/terminal'
 import { FLEET_FOLDER } from '../folder/layout.ts'
 import { VALUES_FILE } from './cluster-folder.ts'
 import type { SecretFiles } from './secret-file.ts'
-import type { Values } from './values-file.ts'
+import type { ChartValues } from './values-file.ts'
 
 /** Runs the code of `windrose check` on the files that the pods of a cluster get. Returns its warnings. Throws a CommandFailure. */
-export async function checkCluster(site: string, values: Values, secret: SecretFiles): Promise<readonly string[]> {
+export async function checkCluster(site: string, values: ChartValues, secret: SecretFiles): Promise<readonly string[]> {
   const texts = [values.configuration, ...Object.values(values.zones)]
   const [foreign] = /\/etc\/windrose-(?:secrets|dnssec)|\/var\/lib\/windrose/.exec(texts.join()) ?? []
   if (foreign !== undefined) return [`the configuration is not checked here, because only the pods have ${foreign}`]

@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { CommandFailure, readTextFile } from '@windrose/terminal'
 import { CLUSTERS_FILE } from '../folder/layout.ts'
-import type { Member } from '../folder/member.ts'
+import type { FleetMember } from '../folder/member.ts'
 import { formatMembers, type RecordedServer, readMembers } from '../folder/members-file.ts'
 import { openFolder } from '../folder/open-folder.ts'
 
@@ -19,13 +19,13 @@ export const VALUES_FILE = 'values.yaml'
 export const OBJECT_NAME = 'gslb-windrose'
 
 /** A cluster. Its vantage is also its site and the name of its folder, and `name` is that of its name servers in the zone. */
-export type Cluster = RecordedServer
+export type ClusterMember = RecordedServer
 
 /** A fleet of clusters and agents, as its folder records it. */
 export interface ClusterFleet {
   readonly dir: string
   readonly zone: string
-  readonly clusters: readonly Cluster[]
+  readonly clusters: readonly ClusterMember[]
   /** The vantage of each agent. */
   readonly agents: readonly string[]
 }
@@ -54,6 +54,6 @@ export function formatClusters({ zone, clusters, agents }: ClusterFleet): string
 }
 
 /** The member that stands for the replicas of a cluster. They share one key and one Redis user. */
-export function replicasOf({ vantage }: Cluster): Member {
+export function replicasOf({ vantage }: ClusterMember): FleetMember {
   return { kind: 'server', vantage, name: '*' }
 }

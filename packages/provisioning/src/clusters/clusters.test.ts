@@ -52,12 +52,14 @@ const valuesOf = (site) => parse(read(`${site}/values.yaml`), { version: '1.1' }
 const ownFileOf = (site) => parse(valuesOf(site).configuration)
 const storesOf = (site) => ownFileOf(site).health.stores.map(({ url }) => url)
 const secretOf = (site) =>
-  Object.fromEntries(Object.entries(parseSecret(read(`${site}/secret.yaml`))).map(([name, one]) => [name, `${one}`]))
+  Object.fromEntries(
+    Object.entries(parseSecret(read(`${site}/secret.yaml`))).map(([name, bytes]) => [name, `${bytes}`]),
+  )
 const synced = (more = {}) => quietly(() => sync({ dir, ...more }))
 const add = (more) => quietly(() => addMachine({ dir, ...more }))
 const everything = () =>
-  readdirSync(dir, { recursive: true, withFileTypes: true }).flatMap((one) =>
-    one.isFile() ? [[one.name, readFileSync(join(one.parentPath, one.name), 'utf8')]] : [],
+  readdirSync(dir, { recursive: true, withFileTypes: true }).flatMap((entry) =>
+    entry.isFile() ? [[entry.name, readFileSync(join(entry.parentPath, entry.name), 'utf8')]] : [],
   )
 
 async function warningsOfSync() {
@@ -179,7 +181,9 @@ test('a new cluster gets a site, pools and a name server, and only the first thr
     controller: { site: 'no' },
     image: { tag: '1.10' },
   })
-  expect(storesOf('no')).toEqual(['192.0.2.53', '198.51.100.53', '203.0.113.53'].map((one) => `rediss://${one}:6380`))
+  expect(storesOf('no')).toEqual(
+    ['192.0.2.53', '198.51.100.53', '203.0.113.53'].map((address) => `rediss://${address}:6380`),
+  )
   expect(secretOf('fra')['redis.conf'].match(/(?<=^user windrose-)\S+/gm)).toEqual([
     'fra',
     'iad',

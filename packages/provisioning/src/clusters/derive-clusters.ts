@@ -3,12 +3,12 @@ import { existsSync } from 'node:fs'
 import { isIP } from 'node:net'
 import { join } from 'node:path'
 import type { KeptToken } from '@windrose/config'
-import { hashToken, reasonOf, writerKey } from '@windrose/system'
+import { describeFileError, hashToken, writerKey } from '@windrose/system'
 import { CommandFailure, readTextFile } from '@windrose/terminal'
 import * as z from 'zod'
 import { STORE_PORT } from '../folder/addresses.ts'
 import { AGENT_FILE, agentOptions, formatAgentFile, readAgentFile, withoutOption } from '../folder/agent-file.ts'
-import { AUTHORITY, isAmong, readCertificates } from '../folder/authorities.ts'
+import { AUTHORITY, isCertificateAmong, readCertificates } from '../folder/authorities.ts'
 import type { PrivateAuthority } from '../folder/authority.ts'
 import { idOfReceiver, readReceivers } from '../folder/derived/derive-receivers.ts'
 import { formatTokenList, readTokenList } from '../folder/derived/token-list.ts'
@@ -23,17 +23,17 @@ import {
   SHARED_FOLDER,
   TOKENS_FILE,
 } from '../folder/layout.ts'
-import { agentAt, formatKeyFile, hashPassword, type Member, machineOf } from '../folder/member.ts'
+import { agentAt, type FleetMember, formatKeyFile, hashPassword, machineOf } from '../folder/member.ts'
 import { formatStore } from '../folder/own-values.ts'
 import { withPort } from '../folder/read-answers.ts'
 import { formatRedis, formatUser } from '../folder/store-files.ts'
 import type { NewFile } from '../folder/write-new-files.ts'
 import { checkCluster } from './check-cluster.ts'
-import { type Cluster, type ClusterFleet, replicasOf, SECRET_FILE, VALUES_FILE } from './cluster-folder.ts'
+import { type ClusterFleet, type ClusterMember, replicasOf, SECRET_FILE, VALUES_FILE } from './cluster-folder.ts'
 import { readFleetFiles } from './read-fleet-files.ts'
-import { formatSecret, type OwnSecrets, readSecret, type SecretFiles } from './secret-file.ts'
+import { formatSecret, type OwnSecrets, readSecretManifest, type SecretFiles } from './secret-file.ts'
 import { findStoreAddress } from './store-address.ts'
-import { CONTROL_HOST, readValues, STORE_HOST, type Values, withDerived } from './values-file.ts'
+import { type ChartValues, CONTROL_HOST, readValues, STORE_HOST, withDerived } from './values-file.ts'
 
 /** The files that follow from gslb/, shared/ and the keys of the members, and the warnings of `windrose check`. */
 export interface DerivedFiles {
@@ -41,10 +41,10 @@ export interface DerivedFiles {
   readonly warnings: readonly string[]
 }
 
-interface ReadCluster extends Cluster {
+interface ReadCluster extends ClusterMember {
   readonly secret: OwnSecrets
   readonly text: string
-  readonly values: Values
+  readonly values: ChartValues
   readonly store: ReturnType<typeof findStoreAddress>
 }
 
@@ -58,7 +58,7 @@ export async function deriveClusters(
   retiring: readonly X509Certificate[] = [],
 ): Promise<DerivedFiles> {
   const { dir } = fleet
-  const clusters = fleet.clusters.map((one) => readCluster(dir, one))
+  const clusters = fleet.clusters.map((cluster) => readCluster(dir, cluster))
   refuseCopies(clusters)
   const logins = [...clusters.map(loginOfCluster), ...fleet.agents.map((vantage) => loginOfAgent(dir, vantage))]
   const keys = formatKeyFile(new Map(logins.map(({ member, publicKey }) => [writerKey(member), [publicKey]])))
@@ -72,8 +72,10 @@ export async function deriveClusters(
   )
   const stores = clusters.filter(({ hasStore }) => hasStore)
   const files = fleet.agents.flatMap((vantage) => agentFiles(dir, vantage, stores.map(storeUrlOf), common))
-  const warnings = new Set([ofSize, ...clusters.map(({ store }) => store.warning)].flatMap((one) => one ?? []))
-  const issuers = readCertificates(AUTHORITY.cert, authority.cert).filter((one) => !isAmong(one, retiring))
+  const warnings = new Set([ofSize, ...clusters.map(({ store }) => store.warning)].flatMap((warning) => warning ?? []))
+  const issuers = readCertificates(AUTHORITY.cert, authority.cert).filter(
+    (certificate) => !isCertificateAmong(certificate, retiring),
+  )
   for (const cluster of clusters) {
     const { vantage: site, hasStore, secret: before } = cluster
     const certify = (stem: string, names: readonly string[]) =>
@@ -91,7 +93,9 @@ export async function deriveClusters(
     const checksum = digestOf(formatSecret(site, secret))
     const secretText = formatSecret(site, { ...secret, ...asOctets({ checksum }) })
     const file = join(dir, site, VALUES_FILE)
-    const urls = stores.map((one) => (one === cluster ? `rediss://${STORE_HOST}:${STORE_PORT}` : storeUrlOf(one)))
+    const urls = stores.map((withStore) =>
+      withStore === cluster ? `rediss://${STORE_HOST}:${STORE_PORT}` : storeUrlOf(withStore),
+    )
     const last = readRecord(dir, cluster, settings)
     const text = withDerived(file, cluster, {
       checksum,
@@ -112,9 +116,9 @@ export async function deriveClusters(
   return { files, warnings: [...warnings] }
 }
 
-function readCluster(dir: string, cluster: Cluster): ReadCluster {
+function readCluster(dir: string, cluster: ClusterMember): ReadCluster {
   const file = join(dir, cluster.vantage, VALUES_FILE)
-  const secret = readSecret(join(dir, cluster.vantage, SECRET_FILE))
+  const secret = readSecretManifest(join(dir, cluster.vantage, SECRET_FILE))
   const text = readTextFile(file)
   const values = readValues(file, text)
   return { ...cluster, secret, text, values, store: findStoreAddress(cluster, values) }
@@ -143,7 +147,7 @@ function refuseCopies(clusters: readonly ReadCluster[]): void {
 
 /** How the others know a member. */
 interface Login {
-  readonly member: Member
+  readonly member: FleetMember
   readonly publicKey: KeyObject
   /** Its line in redis.conf. */
   readonly user: string
@@ -256,7 +260,7 @@ const RECORD = z.object({ files: z.string().optional(), receivers: z.array(z.str
 function readRecord(
   dir: string,
   { vantage, values: { zones } }: ReadCluster,
-  settings: Values['zones'],
+  settings: ChartValues['zones'],
 ): { readonly receivers: readonly string[] } {
   const record = parseRecord(join(dir, vantage, RECORD_FILE))
   const digest = digestOfFiles(zones)
@@ -272,14 +276,14 @@ function parseRecord(file: string): z.infer<typeof RECORD> {
   try {
     return RECORD.parse(JSON.parse(existsSync(file) ? readTextFile(file) : '{}'))
   } catch (error) {
-    const reason = error instanceof z.ZodError ? 'unknown format' : reasonOf(error)
+    const reason = error instanceof z.ZodError ? 'unknown format' : describeFileError(error)
     throw new CommandFailure(
       `cannot read ${file} (${reason}): restore it, or delete it and then check the receivers in ${VALUES_FILE}; nothing has changed`,
     )
   }
 }
 
-function digestOfFiles(files: Values['zones']): string {
+function digestOfFiles(files: ChartValues['zones']): string {
   return digestOf(JSON.stringify(Object.entries(files).sort()))
 }
 

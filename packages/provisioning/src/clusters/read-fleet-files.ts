@@ -5,7 +5,7 @@ import { CommandFailure } from '@windrose/terminal'
 import { listShared } from '../folder/derived/sources.ts'
 import { installable } from '../folder/file-content.ts'
 import { FLEET_FOLDER } from '../folder/layout.ts'
-import { listFiles } from '../folder/machine-folder.ts'
+import { listFolderFiles } from '../folder/machine-folder.ts'
 import type { SecretFiles } from './secret-file.ts'
 import { FILES_KIB_MAX } from './values-file.ts'
 
@@ -40,7 +40,7 @@ export function readFleetFiles(dir: string): FleetFiles {
     taken.add(name)
     return name
   }
-  const settings = listFiles(dir, FLEET_FOLDER).map(({ path, source }) => {
+  const settings = listFolderFiles(dir, FLEET_FOLDER).map(({ path, source }) => {
     const content = installable(path, readFileSync(source), false)
     if (!isUtf8(content)) throw refusal(path, 'the values can only hold text: move it to shared/')
     return [admit(path), Buffer.from(content).toString()] as const

@@ -3,16 +3,16 @@ import { join } from 'node:path'
 import { CommandFailure } from '@windrose/terminal'
 import {
   AUTHORITY,
-  endRenewal,
+  finishRenewal,
   isRenewing,
   readAuthority,
   readCertificates,
   withoutCertificates,
 } from '../folder/authorities.ts'
 import type { PrivateAuthority } from '../folder/authority.ts'
-import { type Step, step } from '../steps/step.ts'
+import { type FleetStep, step } from '../steps/step.ts'
 import { type ClusterFleet, SECRET_FILE } from './cluster-folder.ts'
-import { readSecret } from './secret-file.ts'
+import { readSecretManifest } from './secret-file.ts'
 
 /*
  * A renewal has the three stages of `sync/renewal.ts`: all trust both authorities, all get new certificates, and all drop the old
@@ -21,7 +21,7 @@ import { readSecret } from './secret-file.ts'
  */
 
 /** The steps that begin the second round and the third. Their commands differ, so that one that is repeated skips no round. */
-export const ROUNDS: Readonly<Record<'certify' | 'retire', Step>> = {
+export const ROUNDS: Readonly<Record<'certify' | 'retire', FleetStep>> = {
   certify: step(
     'When all clusters and agents run with these files, and all clients of the APIs have the new operator/ca.crt, replace the certificates:',
     'windrose fleet sync --clients-trust-ca',
@@ -33,28 +33,28 @@ export const ROUNDS: Readonly<Record<'certify' | 'retire', Step>> = {
 }
 
 /** What `fleet sync` does about the certificates. */
-export interface Round {
+export interface RenewalRound {
   readonly authority: PrivateAuthority
   /** The certificates of these authorities are replaced. */
   readonly retiring?: readonly X509Certificate[]
   /** Ends the renewal, after the files of the clusters are written. */
   readonly finish?: () => void
-  readonly steps: readonly Step[]
+  readonly steps: readonly FleetStep[]
 }
 
 /** Stays in the present round, unless the operator asks for the `next` one. Throws a CommandFailure. */
 export async function findRound(
   { dir, clusters }: ClusterFleet,
   next: keyof typeof ROUNDS | undefined,
-): Promise<Round> {
+): Promise<RenewalRound> {
   const authority = await readAuthority(dir)
   if (!isRenewing(dir)) return { authority, steps: [] }
   const retiring = readCertificates(join(dir, AUTHORITY.retiring))
   const hasOld = clusters.some(({ vantage }) => {
     const file = join(dir, vantage, SECRET_FILE)
-    const secret = readSecret(file)
+    const secret = readSecretManifest(file)
     const served = readCertificates(file, `${secret['api.crt'] ?? ''}${secret['store.crt'] ?? ''}`)
-    return served.some((one) => retiring.some(({ publicKey }) => one.verify(publicKey)))
+    return served.some((certificate) => retiring.some(({ publicKey }) => certificate.verify(publicKey)))
   })
   if (hasOld && next === 'retire')
     throw new CommandFailure(
@@ -64,7 +64,7 @@ export async function findRound(
   if (next !== 'retire') return { authority, steps: [hasOld ? ROUNDS.certify : ROUNDS.retire] }
   return {
     authority: { ...authority, cert: withoutCertificates(authority.cert, retiring) },
-    finish: () => endRenewal(dir, false),
+    finish: () => finishRenewal(dir, false),
     steps: [
       step('That ends the renewal. Back up this folder, and let the clients of the APIs drop the old authority.'),
     ],

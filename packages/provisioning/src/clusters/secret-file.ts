@@ -27,7 +27,7 @@ export function makeOwnSecrets(): OwnSecrets {
 }
 
 /** Reads the file of a cluster's Secret. Throws a CommandFailure. */
-export function readSecret(file: string): OwnSecrets {
+export function readSecretManifest(file: string): OwnSecrets {
   const files = existsSync(file) ? parseSecret(readTextFile(file)) : undefined
   if (files !== undefined) return files
   throw new CommandFailure(
@@ -40,7 +40,9 @@ export function parseSecret(text: string): OwnSecrets | undefined {
   if (text.length > 4 * SECRET_KIB_MAX * 1024) return undefined
   try {
     const { data } = z.object({ data: z.record(z.string(), z.base64()) }).parse(parse(text, { logLevel: 'error' }))
-    const files = Object.fromEntries(Object.entries(data).map(([name, one]) => [name, Buffer.from(one, 'base64')]))
+    const files = Object.fromEntries(
+      Object.entries(data).map(([name, base64]) => [name, Buffer.from(base64, 'base64')]),
+    )
     return OWN.every((name) => files[name]?.length) ? (files as OwnSecrets) : undefined
   } catch {
     return undefined

@@ -1,16 +1,16 @@
 import { SocketAddress } from 'node:net'
 import { CommandFailure } from '@windrose/terminal'
 import { CLUSTERS_FILE } from '../folder/layout.ts'
-import { type Cluster, VALUES_FILE } from './cluster-folder.ts'
-import type { Values } from './values-file.ts'
+import { type ClusterMember, VALUES_FILE } from './cluster-folder.ts'
+import type { ChartValues } from './values-file.ts'
 
 /**
  * Where the other clusters and the agents reach the store of a cluster: at its `store_address`, or else at the address that its Service
  * asks for. With neither, it is that of the name servers, with a warning. Throws a CommandFailure if the two differ.
  */
 export function findStoreAddress(
-  { vantage, addresses, hasStore, storeAddress }: Cluster,
-  values: Values,
+  { vantage, addresses, hasStore, storeAddress }: ClusterMember,
+  values: ChartValues,
 ): { readonly address: string; readonly warning?: string } {
   const asked = values.store.service?.loadBalancerIP || undefined
   if (hasStore && storeAddress !== undefined && asked !== undefined && canonical(storeAddress) !== canonical(asked))

@@ -4,10 +4,10 @@ import { CommandFailure } from '@windrose/terminal'
 import { type Document, parseDocument, Scalar, YAMLMap } from 'yaml'
 import * as z from 'zod'
 import { followReceivers, type Receiver } from '../folder/derived/derive-receivers.ts'
-import { replaceValue, scalar } from '../folder/edits/edit-yaml.ts'
+import { replaceValue, yamlScalar } from '../folder/edits/edit-yaml.ts'
 import { CLUSTERS_FILE, FLEET_FOLDER } from '../folder/layout.ts'
 import { FLEET_FILE } from '../folder/revision/pulled-header.ts'
-import { type Cluster, OBJECT_NAME } from './cluster-folder.ts'
+import { type ClusterMember, OBJECT_NAME } from './cluster-folder.ts'
 
 /** The Service of the chart's store, as the pods of its namespace call it. */
 export const STORE_HOST: string = `${OBJECT_NAME}-store`
@@ -15,7 +15,7 @@ export const STORE_HOST: string = `${OBJECT_NAME}-store`
 export const CONTROL_HOST: string = `${OBJECT_NAME}-control`
 
 /** The values of a new cluster, without what `withDerived` adds. `image` is `REPOSITORY` or `REPOSITORY:TAG`. */
-export function formatNewValues({ vantage, addresses, hasStore }: Cluster, image: string | undefined): string {
+export function formatNewValues({ vantage, addresses, hasStore }: ClusterMember, image: string | undefined): string {
   const { address, family } = addresses[0]!
   const [, repository = 'localhost/windrose', tag = ''] = /^(.+?)(?::([\w.-]+))?$/.exec(image ?? '') ?? []
   const any = family === 4 ? '0.0.0.0' : '[::]'
@@ -30,10 +30,10 @@ resources: { requests: { cpu: 250m, memory: 192Mi } }
 env: [{ name: WINDROSE_NAME, valueFrom: { fieldRef: { fieldPath: metadata.name } } }]
 listen: "${any}:53"
 metrics: "${any}:9153"
-service: { loadBalancerIP: ${scalar(address)} }
+service: { loadBalancerIP: ${yamlScalar(address)} }
 # If your load balancer cannot share an address, give the store another one, and run "windrose fleet sync". If it takes no
 # loadBalancerIP, as on AWS, write that address as store_address in ${CLUSTERS_FILE}.
-store: { enabled: ${hasStore}, service: { loadBalancerIP: ${scalar(address)} } }
+store: { enabled: ${hasStore}, service: { loadBalancerIP: ${yamlScalar(address)} } }
 controller:
   enabled: true
   site: ${JSON.stringify(vantage)}
@@ -51,7 +51,7 @@ configuration: |
     tokens: tokens.yaml
 
   health:
-    vantage: ${scalar(vantage)}
+    vantage: ${yamlScalar(vantage)}
     keys: fleet.yaml
     signing_key: fleet.key
     stores: []
@@ -78,13 +78,13 @@ const VALUES = z.object({
 })
 
 /** What the folder needs to know of the values of a cluster. */
-export type Values = z.infer<typeof VALUES>
+export type ChartValues = z.infer<typeof VALUES>
 
 /** The size limit of the files in a cluster's values. A ConfigMap may have 1 MiB. */
 export const FILES_KIB_MAX = 1000
 
 /** Parses the values of a cluster. Throws a CommandFailure. */
-export function readValues(file: string, text: string): Values {
+export function readValues(file: string, text: string): ChartValues {
   const refuse = (reason: string): never => {
     throw new CommandFailure(`${file}: ${reason}. Correct it first; nothing has changed`)
   }
@@ -103,7 +103,7 @@ export function readValues(file: string, text: string): Values {
 }
 
 /** What the values of a cluster get from the rest of the folder. */
-export interface Derived {
+export interface DerivedValues {
   readonly checksum: string
   readonly files: Readonly<Record<string, string>>
   /** The entries of `health.stores`, as YAML. */
@@ -116,13 +116,13 @@ export interface Derived {
 /** The text of a cluster's values with what is derived. All other values stay, and so do their comments. */
 export function withDerived(
   file: string,
-  { text, values }: { text: string; values: Values },
-  derived: Derived,
+  { text, values }: { text: string; values: ChartValues },
+  derived: DerivedValues,
 ): string {
   const { checksum, files, stores, receivers, formerReceivers } = derived
   const document = documentOf(text)
   const block = (value: string): Scalar => Object.assign(new Scalar(value), { type: Scalar.BLOCK_LITERAL })
-  const list = `[${stores.map((one) => `\n    ${one}`).join(',')}]`
+  const list = `[${stores.map((store) => `\n    ${store}`).join(',')}]`
   const own = replaceValue(values.configuration, ['health', 'stores'], list)
   document.setIn(['fleet', 'checksum'], Object.assign(new Scalar(checksum), { type: Scalar.QUOTE_DOUBLE }))
   document.set('configuration', block(followReceivers(file, own, formerReceivers, receivers)))

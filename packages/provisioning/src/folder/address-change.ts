@@ -4,7 +4,7 @@ import { OWN_FILE } from './layout.ts'
 import { AGENT_PATH } from './machine-folder.ts'
 import { readProgress } from './machine-progress.ts'
 import { machineOf } from './member.ts'
-import { type Fleet, type FolderMember, membersOf } from './read-folder.ts'
+import { type FleetFolder, type FolderMember, fleetMembers } from './read-folder.ts'
 import { STORE_FILE } from './store-files.ts'
 
 /** A machine that `fleet move` has given new addresses, until `fleet sync` has brought them everywhere. */
@@ -22,22 +22,22 @@ export interface AddressChange {
 export const WITH_ADDRESSES: readonly string[] = [OWN_FILE, STORE_FILE, AGENT_PATH]
 
 /** The machines of a fleet whose addresses are changing. Throws a CommandFailure. */
-export function readAddressChanges(fleet: Fleet): AddressChange[] {
-  return membersOf(fleet).flatMap((member) => {
+export function readAddressChanges(fleet: FleetFolder): AddressChange[] {
+  return fleetMembers(fleet).flatMap((member) => {
     const { moving } = readProgress(join(fleet.dir, machineOf(member)))
     return moving === undefined ? [] : { member, ...moving }
   })
 }
 
 /** What to replace in the files of one machine. Without a machine, what to replace in the files that all share. */
-export function addressesFor(changes: readonly AddressChange[], machine?: FolderMember): NewAddresses {
+export function replacementsFor(changes: readonly AddressChange[], machine?: FolderMember): NewAddresses {
   const own = changes.find(({ member }) => member === machine)?.inner
   return Object.assign({}, ...changes.map(({ outer }) => outer), own)
 }
 
 /** What is still to be replaced in the revision in force. */
 export function unpublishedAddresses(changes: readonly AddressChange[]): NewAddresses {
-  return addressesFor(changes.filter(({ isPublished }) => !isPublished))
+  return replacementsFor(changes.filter(({ isPublished }) => !isPublished))
 }
 
 /** Why no other machine can get this address now. `fleet sync` would replace it there too. */

@@ -13,17 +13,20 @@ export const METRICS_PORT = 9153
 
 /** A server as it sees itself. Behind NAT it listens on its private addresses, and may not reach its public ones. */
 export function fromInside(server: DesignedServer): DesignedServer {
-  return { ...server, addresses: server.addresses.map((one) => ({ ...one, address: one.private ?? one.address })) }
+  return {
+    ...server,
+    addresses: server.addresses.map((address) => ({ ...address, address: address.private ?? address.address })),
+  }
 }
 
 /** The address at which other machines reach a server's store and control API. */
-export function addressOf(server: DesignedServer): string {
+export function storeAddressOf(server: DesignedServer): string {
   return server.addresses[0]!.address
 }
 
 /** The address and port of a server's control API. */
 export function apiOf(server: DesignedServer): string {
-  return withPort(addressOf(server), API_PORT)
+  return withPort(storeAddressOf(server), API_PORT)
 }
 
 /**
@@ -37,5 +40,5 @@ export function metricsOf(server: DesignedServer): string {
 
 /** The URL of a server's store. */
 export function storeUrl(server: DesignedServer): string {
-  return `rediss://${withPort(addressOf(server), STORE_PORT)}`
+  return `rediss://${withPort(storeAddressOf(server), STORE_PORT)}`
 }

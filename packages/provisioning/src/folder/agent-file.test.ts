@@ -1,5 +1,5 @@
 import fc from 'fast-check'
-import { agentOptions, formatAgentFile, readAgentFile, valuesOf, withIdentity } from './agent-file.ts'
+import { agentOptions, formatAgentFile, optionValues, readAgentFile, withIdentity } from './agent-file.ts'
 
 const word = fc.stringMatching(/^[a-z][a-z\d/:.]{0,10}$/)
 const option = fc.record({
@@ -15,14 +15,14 @@ test('the options in force are found, however the file is written', async () => 
       const written = given.map(({ name, joint, value, gap }) => `--${name}${joint}${value}${gap}`).join('')
       const text = `OPTIONS="--store a"\nTZ=UTC\nOPTIONS=${quote}${written}${quote}\n#OPTIONS="--store b"\n`
       const { options, variables } = readAgentFile(text)
-      const expected = (name) => given.flatMap((one) => (one.name === name ? one.value : []))
+      const expected = (name) => given.flatMap((option) => (option.name === name ? option.value : []))
       expect(variables).toEqual(['TZ=UTC'])
-      for (const { name } of given) expect(valuesOf(options, name)).toEqual(expected(name))
+      for (const { name } of given) expect(optionValues(options, name)).toEqual(expected(name))
 
       const own = readAgentFile(formatAgentFile(withIdentity(options, 'gru', '/x'))).options
-      expect(['vantage', 'username'].map((name) => valuesOf(own, name))).toEqual([['gru'], ['windrose-agent-gru']])
+      expect(['vantage', 'username'].map((name) => optionValues(own, name))).toEqual([['gru'], ['windrose-agent-gru']])
       for (const name of ['store', 'sentinel-username', 'server-name'])
-        expect(valuesOf(own, name)).toEqual(expected(name))
+        expect(optionValues(own, name)).toEqual(expected(name))
     }),
   )
 })

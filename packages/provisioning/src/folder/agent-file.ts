@@ -1,4 +1,4 @@
-import { agentAt, machineOf, userOf } from './member.ts'
+import { agentAt, machineOf, machineUserOf } from './member.ts'
 import type { NewFile } from './write-new-files.ts'
 
 /* The file that gives an agent its options. systemd reads it as an EnvironmentFile. */
@@ -23,7 +23,7 @@ export function withIdentity(options: string, vantage: string, folder: string): 
   const own = Object.entries({
     vantage,
     name: agent.name,
-    username: userOf(machineOf(agent)),
+    username: machineUserOf(machineOf(agent)),
     'password-file': `${folder}/redis.password`,
     'signing-key': `${folder}/fleet.key`,
   })
@@ -47,7 +47,7 @@ export function readAgentFile(text: string): { readonly options: string; readonl
 }
 
 /** The values of an option, such as `store`. */
-export function valuesOf(options: string, name: string): string[] {
+export function optionValues(options: string, name: string): string[] {
   return options
     .matchAll(patternOf(name))
     .map(([, value]) => value!)

@@ -33,7 +33,7 @@ export async function beginRenewal(trusted: readonly X509Certificate[]): Promise
   return [
     { path: AUTHORITY.cert, text: cert + trusted.join('') },
     { path: AUTHORITY.key, text: key, isSecret: true },
-    { path: AUTHORITY.retiring, text: trusted.filter(isOurs).join('') },
+    { path: AUTHORITY.retiring, text: trusted.filter(isOwnAuthority).join('') },
   ]
 }
 
@@ -43,7 +43,7 @@ export function isRenewing(dir: string): boolean {
 }
 
 /** Ends the renewal of the authority. With `keepsOld`, the folder goes on trusting the retired ones. */
-export function endRenewal(dir: string, keepsOld: boolean): void {
+export function finishRenewal(dir: string, keepsOld: boolean): void {
   const file = join(dir, AUTHORITY.cert)
   const retiring = readCertificates(join(dir, AUTHORITY.retiring))
   if (!keepsOld) replaceFileSync(file, withoutCertificates(readTextFile(file), retiring))
@@ -51,7 +51,7 @@ export function endRenewal(dir: string, keepsOld: boolean): void {
 }
 
 /** Whether windrose has made this authority. */
-export function isOurs({ subject = '' }: X509Certificate): boolean {
+export function isOwnAuthority({ subject = '' }: X509Certificate): boolean {
   return subject.startsWith(AUTHORITY_NAME)
 }
 
@@ -70,11 +70,11 @@ export function readCertificates(
 }
 
 /** Whether a certificate is one of the others. */
-export function isAmong(certificate: X509Certificate, others: readonly X509Certificate[]): boolean {
+export function isCertificateAmong(certificate: X509Certificate, others: readonly X509Certificate[]): boolean {
   return others.some(({ raw }) => raw.equals(certificate.raw))
 }
 
 /** The text of a bundle without some of its certificates. */
 export function withoutCertificates(text: string, unwanted: readonly X509Certificate[]): string {
-  return text.replaceAll(PEM, (pem) => (isAmong(new X509Certificate(pem), unwanted) ? '' : pem))
+  return text.replaceAll(PEM, (pem) => (isCertificateAmong(new X509Certificate(pem), unwanted) ? '' : pem))
 }

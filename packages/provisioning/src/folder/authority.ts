@@ -115,7 +115,7 @@ export async function certificateFiles(
 ): Promise<NewFile[]> {
   const { cert, key } = await authority.issue(
     [`${name}.${zone}`],
-    addresses.flatMap((one) => [one.address, ...(one.private === undefined ? [] : [one.private])]),
+    addresses.flatMap((entry) => [entry.address, ...(entry.private === undefined ? [] : [entry.private])]),
   )
   return [
     { path: `${name}/${stem}.crt`, text: cert },

@@ -5,7 +5,7 @@ import { decodeText, isUtf16 } from '@windrose/system'
 /* Git and editors on Windows give the files of a folder CRLF and a byte order mark. */
 
 /** The SHA-256 hash of a file. That of a text does not depend on its line ends or its encoding. */
-export function digestOf(content: Uint8Array): string {
+export function fileDigest(content: Uint8Array): string {
   return hashOctets(asPlainText(content))
 }
 

@@ -1,6 +1,6 @@
 import { appendFileSync, existsSync } from 'node:fs'
 import { join } from 'node:path'
-import { reasonOf } from '@windrose/system'
+import { describeFileError } from '@windrose/system'
 import { printNote, readTextFile } from '@windrose/terminal'
 
 /** The file that keeps the secrets of a folder out of git. */
@@ -30,6 +30,8 @@ export function ignoreSecrets(dir: string, ignored: string = IGNORED): void {
     const before = existsSync(file) ? readTextFile(file) : ''
     if (!before.includes(ignored)) appendFileSync(file, before === '' ? ignored : `\n${ignored}`)
   } catch (error) {
-    printNote(`warning: cannot write ${file} (${reasonOf(error)}). Add only gslb/ to git: the rest has secrets`)
+    printNote(
+      `warning: cannot write ${file} (${describeFileError(error)}). Add only gslb/ to git: the rest has secrets`,
+    )
   }
 }

@@ -33,7 +33,7 @@ export const CA_FILE = 'windrose/ca.crt'
 export const INSTALLED = '/etc/windrose'
 
 /** The path below /etc of a file that windrose.yaml names. Undefined if it is outside /etc/windrose. */
-export function pathOf(named: string | undefined): string | undefined {
+export function pathBelowEtc(named: string | undefined): string | undefined {
   const file = posix.resolve(INSTALLED, String(named ?? ''))
   return file.startsWith(`${INSTALLED}/`) ? posix.relative('/etc', file) : undefined
 }
@@ -41,7 +41,7 @@ export function pathOf(named: string | undefined): string | undefined {
 /** The paths below /etc of a server's certificate and its key. Empty if either is outside the folders of windrose. */
 export function certificatePaths({ control }: WrittenSettings, use: 'store' | 'api'): readonly string[] {
   if (use === 'store') return ['redis/windrose.crt', 'redis/windrose.key']
-  const cert = pathOf(control?.cert_file)
-  const key = pathOf(control?.key_file)
+  const cert = pathBelowEtc(control?.cert_file)
+  const key = pathBelowEtc(control?.key_file)
   return cert === undefined || key === undefined || cert === key ? [] : [cert, key]
 }

@@ -9,7 +9,7 @@ import { readMembers } from './members-file.ts'
 import { asFolderServer, type FolderMember, formatRecord } from './read-folder.ts'
 
 /** A machine, and its folder. */
-export interface Filed {
+export interface FiledMember {
   readonly member: FolderMember
   readonly folder: string
   /** Whether it was removed with `--lost`. */
@@ -20,9 +20,9 @@ export interface Filed {
 const MEMBER_FILE = 'member.yaml'
 
 /** The machines that `fleet remove` has taken out of a folder. Of two with one name, the later comes last. */
-export function readLeavers(dir: string): Filed[] {
+export function readLeavers(dir: string): FiledMember[] {
   const entries = readdirSync(dir).sort((a, b) => a.localeCompare(b, 'en', { numeric: true }))
-  return entries.flatMap((entry): Filed[] => {
+  return entries.flatMap((entry): FiledMember[] => {
     const folder = join(dir, entry)
     const name = /^([a-z][a-z\d-]*)\.removed(?:-\d+)?$/.exec(entry)?.[1]
     if (name === undefined || !existsSync(join(folder, KEY_FILE))) return []
@@ -37,7 +37,7 @@ export function readLeavers(dir: string): Filed[] {
 }
 
 /** Records in its folder that a machine has left the fleet. */
-export function recordLeaver({ member, folder }: Filed, zone: string, isLost: boolean): void {
+export function recordLeaver({ member, folder }: FiledMember, zone: string, isLost: boolean): void {
   replaceFileSync(join(folder, MEMBER_FILE), `${formatRecord(zone, [member])}lost: ${isLost}\n`)
   // Resolvers have not learnt of a server that `fleet sync` has begun to add, unless a look still finds it in a zone.
   const { phase, agreed } = readProgress(folder)

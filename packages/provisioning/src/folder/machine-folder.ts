@@ -2,7 +2,7 @@ import { existsSync, readdirSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { CommandFailure, readTextFile } from '@windrose/terminal'
 import { formatList } from '@windrose/text'
-import { AGENT_FILE, readAgentFile, valuesOf } from './agent-file.ts'
+import { AGENT_FILE, optionValues, readAgentFile } from './agent-file.ts'
 import { parseSettings, type WrittenSettings } from './edits/edits.ts'
 import { OWN_FILE } from './layout.ts'
 import { AGENT_PREFIX } from './member.ts'
@@ -67,12 +67,12 @@ export function identityOf(ownFile: string, agentFile: string): string | undefin
 export function identityIn({ health }: WrittenSettings, agentText: string): string | undefined {
   if (health?.name !== undefined) return String(health.name)
   const { options } = readAgentFile(agentText)
-  const vantage = valuesOf(options, 'vantage').at(-1)
+  const vantage = optionValues(options, 'vantage').at(-1)
   return vantage === undefined ? undefined : AGENT_PREFIX + vantage
 }
 
 function filesOf(dir: string, top: string, unit: Unit): FolderFile[] {
-  return listFiles(dir, top).map((file) => ({ ...file, unit }))
+  return listFolderFiles(dir, top).map((file) => ({ ...file, unit }))
 }
 
 /** Whether a file is one that editors, desktops, git, package managers or windrose itself leave beside others. */
@@ -84,7 +84,7 @@ const LITTER =
   /^(\.(DS_Store|git|gitignore|gitkeep|directory|idea|vscode|setup|windrose-.*|[_#].*|.*\.sw[a-p]|~lock\..*)|Thumbs\.db|[Dd]esktop\.ini|__MACOSX|#.*#|.*~|.*:Zone\.Identifier|.*\.(bak|orig|rej|incoming|dpkg-\w+))$/
 
 /** The files below `top`, with their paths in `dir`. Throws a CommandFailure. */
-export function listFiles(dir: string, top: string): Omit<FolderFile, 'unit'>[] {
+export function listFolderFiles(dir: string, top: string): Omit<FolderFile, 'unit'>[] {
   const files: Omit<FolderFile, 'unit'>[] = []
   let entries = 0
   // Links are followed, as scp does. The limit ends a circle.
@@ -115,6 +115,6 @@ function notAMachine(dir: string): CommandFailure {
 }
 
 /** Where a machine's folder has the file for a path below /etc. */
-export function sourceOf(dir: string, path: string): string {
+export function folderFileOf(dir: string, path: string): string {
   return join(dir, path === AGENT_PATH ? AGENT_FILE : path)
 }

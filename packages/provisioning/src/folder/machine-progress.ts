@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
 import { formatAddress, readAddress } from '@windrose/ip'
-import { readText, reasonOf, replaceFileSync } from '@windrose/system'
+import { describeFileError, readText, replaceFileSync } from '@windrose/system'
 import { CommandFailure } from '@windrose/terminal'
 import type { NewAddresses } from './edits/replace-addresses.ts'
 
@@ -11,7 +11,7 @@ const PROGRESS_FILE = 'sync.json'
 const PHASES = ['founding', 'joining', 'leaving', 'lost', 'retired'] as const
 
 /** What `fleet sync` needs to know of a machine, and cannot see on it. */
-export interface Progress {
+export interface SyncProgress {
   /** `founding` lasts until the parent's records are printed. Undefined for a full member. */
   readonly phase: (typeof PHASES)[number] | undefined
   /** For a server that leaves: when no resolver asks it any more, in milliseconds since 1970. */
@@ -35,7 +35,7 @@ export interface Progress {
 }
 
 /** Reads what `fleet sync` has recorded of a machine. Throws a CommandFailure. */
-export function readProgress(folder: string): Progress {
+export function readProgress(folder: string): SyncProgress {
   const file = join(folder, PROGRESS_FILE)
   try {
     const {
@@ -68,7 +68,7 @@ export function readProgress(folder: string): Progress {
       former: readPairs(former),
     }
   } catch (error) {
-    throw new CommandFailure(`cannot read ${file} (${reasonOf(error)}): restore it, or delete it`)
+    throw new CommandFailure(`cannot read ${file} (${describeFileError(error)}): restore it, or delete it`)
   }
 }
 
@@ -82,13 +82,13 @@ function readPairs(pairs: object): NewAddresses {
 }
 
 /** Replaces these fields. Throws a CommandFailure. */
-export function writeProgress(folder: string, fields: Partial<Progress>): void {
+export function writeProgress(folder: string, fields: Partial<SyncProgress>): void {
   const file = join(folder, PROGRESS_FILE)
   const before = readProgress(folder)
   const after = { ...before, ...fields }
   try {
     if (!isDeepStrictEqual(before, after)) replaceFileSync(file, `${JSON.stringify(after, null, 2)}\n`, { mode: 0o600 })
   } catch (error) {
-    throw new CommandFailure(`cannot write ${file}: ${reasonOf(error)}`)
+    throw new CommandFailure(`cannot write ${file}: ${describeFileError(error)}`)
   }
 }

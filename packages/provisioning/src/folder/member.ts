@@ -6,10 +6,10 @@ import type { ServerAddress } from './read-answers.ts'
 import type { NewFile } from './write-new-files.ts'
 
 /** A server or an agent. */
-export type Member = EntryWriter
+export type FleetMember = EntryWriter
 
 /** What only a member's own folder gets. */
-export interface Secrets {
+export interface MemberSecrets {
   readonly password: string
   readonly publicKey: KeyObject
   readonly privateKey: KeyObject
@@ -19,22 +19,22 @@ export interface Secrets {
 export const AGENT_PREFIX = 'agent-'
 
 /** The member that is the agent of a vantage. */
-export function agentAt(vantage: string): Member {
+export function agentAt(vantage: string): FleetMember {
   return { kind: 'agent', vantage, name: 'agent' }
 }
 
 /** The name of a member's folder and of its machine: `ns1` or `agent-sin`. */
-export function machineOf({ kind, vantage, name }: Member): string {
+export function machineOf({ kind, vantage, name }: FleetMember): string {
   return kind === 'agent' ? AGENT_PREFIX + vantage : name
 }
 
 /** Makes the password and the signing key of a new member. */
-export function makeSecrets(): Secrets {
+export function makeSecrets(): MemberSecrets {
   return { password: randomSecret(), ...generateKeyPairSync('ed25519') }
 }
 
 /** The files with a member's password and signing key. */
-export function secretFiles(member: Member, { password, privateKey }: Secrets): NewFile[] {
+export function secretFiles(member: FleetMember, { password, privateKey }: MemberSecrets): NewFile[] {
   const folder = `${machineOf(member)}/windrose`
   const key = privateKey.export({ format: 'pem', type: 'pkcs8' })
   return [
@@ -71,7 +71,7 @@ export function refuseReserved(name: string): void {
 }
 
 /** The Redis user of a machine. */
-export function userOf(machine: string): string {
+export function machineUserOf(machine: string): string {
   return `windrose-${machine}`
 }
 

@@ -17,19 +17,21 @@ const server = fc.record({
   hasStore: fc.boolean(),
 })
 const members = fc.record({
-  zone: label.map((one) => `${one}.example`),
+  zone: label.map((name) => `${name}.example`),
   servers: fc.uniqueArray(server, { selector: ({ name }) => name }),
   agents: fc.uniqueArray(label),
 })
 
 test('the record of a fleet is read as it was written', async () => {
-  await fc.assert(fc.property(members, (one) => void expect(readMembers('file', formatMembers(one))).toEqual(one)))
+  await fc.assert(
+    fc.property(members, (drawn) => void expect(readMembers('file', formatMembers(drawn))).toEqual(drawn)),
+  )
 })
 
 test('a damaged record is read or refused, and never crashes the command', async () => {
   await fc.assert(
-    fc.property(members, fc.nat(), fc.nat(20), fc.string(), (one, place, length, inserted) => {
-      const text = formatMembers(one)
+    fc.property(members, fc.nat(), fc.nat(20), fc.string(), (drawn, place, length, inserted) => {
+      const text = formatMembers(drawn)
       const at = place % text.length
       try {
         readMembers('file', text.slice(0, at) + inserted + text.slice(at + length))

@@ -2,7 +2,7 @@ import { isIP } from 'node:net'
 import { readSocketAddress } from '@windrose/ip'
 import { CommandFailure } from '@windrose/terminal'
 import { parse } from 'yaml'
-import { list, scalar } from './edits/edit-yaml.ts'
+import { yamlList, yamlScalar } from './edits/edit-yaml.ts'
 import type { DesignedServer } from './member.ts'
 import { invalid, readLabel, readZone, withPort, withPrivate } from './read-answers.ts'
 
@@ -17,7 +17,7 @@ export interface RecordedServer extends DesignedServer {
 }
 
 /** The machines of a fleet, as `init` and `fleet` record them. Their own files may be edited, and so cannot tell. */
-export interface Members {
+export interface RecordedMembers {
   /** The servers' host names are in this zone. */
   readonly zone: string | undefined
   readonly servers: readonly RecordedServer[]
@@ -28,23 +28,23 @@ export interface Members {
 const CHARACTERS_MAX = 65_536
 
 /** Formats the file that records the machines. */
-export function formatMembers({ zone, servers, agents }: Members & { readonly zone: string }): string {
+export function formatMembers({ zone, servers, agents }: RecordedMembers & { readonly zone: string }): string {
   const lines = servers.map(({ name, vantage, addresses, hasStore, storeAddress }) => {
-    const texts = list(addresses.map(({ address, port }) => withPort(address, port)))
-    const inner = addresses.flatMap((one) => one.private ?? [])
-    const behindNat = inner.length === 0 ? '' : `, private: ${list(inner)}`
-    const apart = storeAddress === undefined ? '' : `, store_address: ${scalar(storeAddress)}`
-    return `\n  ${scalar(name)}: { vantage: ${scalar(vantage)}, addresses: ${texts}${behindNat}, store: ${hasStore}${apart} }`
+    const texts = yamlList(addresses.map(({ address, port }) => withPort(address, port)))
+    const inner = addresses.flatMap((address) => address.private ?? [])
+    const behindNat = inner.length === 0 ? '' : `, private: ${yamlList(inner)}`
+    const apart = storeAddress === undefined ? '' : `, store_address: ${yamlScalar(storeAddress)}`
+    return `\n  ${yamlScalar(name)}: { vantage: ${yamlScalar(vantage)}, addresses: ${texts}${behindNat}, store: ${hasStore}${apart} }`
   })
   return `# The machines of the fleet, with the addresses that others use. "windrose fleet add" and "windrose fleet remove" rewrite this file.
-zone: ${scalar(zone)}
+zone: ${yamlScalar(zone)}
 servers:${lines.join('')}
-agents: ${list(agents)}
+agents: ${yamlList(agents)}
 `
 }
 
 /** Parses the file that records the machines. Every key at the top may be missing. Throws a CommandFailure. */
-export function readMembers(file: string, text: string): Members {
+export function readMembers(file: string, text: string): RecordedMembers {
   try {
     if (text.length > CHARACTERS_MAX) throw new Error(`more than ${CHARACTERS_MAX} characters`)
     const { zone, servers, agents } = mappingOf('the file', parse(text, { logLevel: 'error' }))
@@ -72,7 +72,7 @@ function readServer(name: string, keys: unknown): RecordedServer {
     addresses: texts.map((text) => {
       const address = readSocketAddress(text)
       if ('problem' in address) throw invalid('address', text, 'expected ADDRESS:PORT, such as 192.0.2.53:53')
-      const isOfFamily = (one: string): boolean => one.includes(':') === (address.family === 6)
+      const isOfFamily = (candidate: string): boolean => candidate.includes(':') === (address.family === 6)
       return withPrivate(address, [inner].flat().map(String).find(isOfFamily))
     }),
     hasStore: store,

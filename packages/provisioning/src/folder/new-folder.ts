@@ -1,6 +1,6 @@
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs'
 import { dirname, join, relative, resolve } from 'node:path'
-import { isLoopback, isWildcard, readSocketAddress } from '@windrose/ip'
+import { isLoopback, isUnspecifiedAddress, readSocketAddress } from '@windrose/ip'
 import { readTextFile } from '@windrose/terminal'
 import { fromInside, storeUrl } from './addresses.ts'
 import {
@@ -8,20 +8,20 @@ import {
   agentFile,
   agentOptions,
   formatAgentFile,
+  optionValues,
   readAgentFile,
-  valuesOf,
   withIdentity,
   withoutOption,
 } from './agent-file.ts'
 import { readAuthority } from './authorities.ts'
 import { certificateFiles } from './authority.ts'
-import { type Change, changeKeys, changeStores, changeUsers } from './changes/change-machine.ts'
+import { changeKeys, changeStores, changeUsers, type MemberChange } from './changes/change-machine.ts'
 import { removeItem, removeKey, replaceValue } from './edits/edit-yaml.ts'
-import { parseSettings, storesOf } from './edits/edits.ts'
+import { parseSettings, storeUrlsOf } from './edits/edits.ts'
 import { INSTALLED, KEY_FILE, OWN_FILE } from './layout.ts'
-import { type Member, machineOf, userOf } from './member.ts'
+import { type FleetMember, machineOf, machineUserOf } from './member.ts'
 import { ownValues } from './own-values.ts'
-import { type Fleet, type FolderServer, storesOfInit } from './read-folder.ts'
+import { type FleetFolder, type FolderServer, storesOfInit } from './read-folder.ts'
 import { SETUP_FOLDER } from './setup-record.ts'
 import { STORE_FILE, storeFiles } from './store-files.ts'
 import type { NewFile } from './write-new-files.ts'
@@ -34,23 +34,23 @@ export interface NewFolder {
 }
 
 /** A server whose files a new one gets, and the text of its windrose.yaml. */
-export interface Model {
+export interface ModelServer {
   readonly server: FolderServer
   readonly file: string
   readonly text: string
 }
 
 /** Reads a server's own file as the model for a new server. */
-export function modelIn(folder: string, server: FolderServer): Model {
+export function modelIn(folder: string, server: FolderServer): ModelServer {
   const file = join(folder, OWN_FILE)
   return { server, file, text: readTextFile(file) }
 }
 
 /** What a server has in /etc/windrose for itself alone. All else there is the same on every server. */
-export function ownFilesOf({ server: { name }, file, text }: Model): readonly string[] {
+export function ownFilesOf({ server: { name }, file, text }: ModelServer): readonly string[] {
   const { control, health, notify } = parseSettings(file, text)
-  const heartbeats = (Array.isArray(notify) ? notify : []).flatMap((one) =>
-    one?.format === 'heartbeat' ? one.url_file : [],
+  const heartbeats = (Array.isArray(notify) ? notify : []).flatMap((receiver) =>
+    receiver?.format === 'heartbeat' ? receiver.url_file : [],
   )
   const logins = (health?.stores ?? []).flatMap((store) =>
     typeof store === 'object' ? [store.password_file, store.cert_file, store.key_file] : [],
@@ -59,11 +59,11 @@ export function ownFilesOf({ server: { name }, file, text }: Model): readonly st
     relative(INSTALLED, resolve(INSTALLED, String(path ?? ''))),
   )
   const own = ['windrose.yaml', 'fleet.key', 'redis.password', `${name}.crt`, `${name}.key`, SETUP_FOLDER, ...renamed]
-  return [...new Set(own.filter((one) => one !== ''))]
+  return [...new Set(own.filter((path) => path !== ''))]
 }
 
 /** The folder of a new server. It gets the files of the first server, with what was edited there. */
-export async function serverFiles(fleet: Fleet, server: FolderServer, change: Change): Promise<NewFolder> {
+export async function serverFiles(fleet: FleetFolder, server: FolderServer, change: MemberChange): Promise<NewFolder> {
   const { dir, zone, isTrial } = fleet
   const model = modelIn(join(dir, fleet.servers[0]!.name), fleet.servers[0]!)
   const from = dirname(model.file)
@@ -106,7 +106,7 @@ export async function serverFiles(fleet: Fleet, server: FolderServer, change: Ch
 }
 
 /** The folder of a new agent. It gets the options of the first agent, with what was edited there. */
-export function agentFiles(fleet: Fleet, agent: Member, change: Change): NewFolder {
+export function agentFiles(fleet: FleetFolder, agent: FleetMember, change: MemberChange): NewFolder {
   const {
     dir,
     servers,
@@ -122,8 +122,12 @@ export function agentFiles(fleet: Fleet, agent: Member, change: Change): NewFold
   if (fleet.isTrial) return { files, leftOut: [] }
   const edited = model && join(dir, machineOf(model), AGENT_FILE)
   const { options, variables } = readAgentFile(edited !== undefined && existsSync(edited) ? readTextFile(edited) : '')
-  const ofModel = ['cert-file', 'key-file', ...(valuesOf(options, 'metrics').some(isOfOneMachine) ? ['metrics'] : [])]
-  const leftOut = ofModel.filter((name) => valuesOf(options, name).length > 0)
+  const ofModel = [
+    'cert-file',
+    'key-file',
+    ...(optionValues(options, 'metrics').some(isOfOneMachine) ? ['metrics'] : []),
+  ]
+  const leftOut = ofModel.filter((name) => optionValues(options, name).length > 0)
   const own =
     options === ''
       ? agentOptions(agent.vantage, storesOfInit(fleet), INSTALLED)
@@ -134,14 +138,14 @@ export function agentFiles(fleet: Fleet, agent: Member, change: Change): NewFold
   }
 }
 
-function keyFile({ dir, servers }: Fleet, change: Change): NewFile {
+function keyFile({ dir, servers }: FleetFolder, change: MemberChange): NewFile {
   const file = join(dir, servers[0]!.name, KEY_FILE)
   return { path: `${machineOf(change.member)}/${KEY_FILE}`, text: changeKeys(file, readTextFile(file), change) }
 }
 
 /** The model's windrose.yaml, made into that of `server`. */
 export function adaptOwnFile(
-  { server: model, file, text }: Model,
+  { server: model, file, text }: ModelServer,
   server: FolderServer,
   isTrial: boolean,
 ): { readonly text: string; readonly leftOut: readonly string[] } {
@@ -162,7 +166,7 @@ export function adaptOwnFile(
   if ([settings.server?.proxy_protocol?.listen ?? []].flat().some(isOfOneMachine))
     ofModel.push(['server', 'proxy_protocol'])
   // Behind NAT, a server may not reach its own public address. The default allows for that, and an interval does not.
-  const isBehindNat = server.addresses.some((one) => one.private !== undefined)
+  const isBehindNat = server.addresses.some((address) => address.private !== undefined)
   if (isBehindNat && /^\d/.test(String(settings.server?.check_delegation))) ofModel.push(['server', 'check_delegation'])
   // A server reaches its own store at its private address.
   const urls = new Map([
@@ -170,17 +174,17 @@ export function adaptOwnFile(
     [storeUrl(server), storeUrl(fromInside(server))],
   ])
   for (const [i, store] of (settings.health?.stores ?? []).entries()) {
-    const url = urls.get(storesOf(settings)[i]!)
+    const url = urls.get(storeUrlsOf(settings)[i]!)
     if (url !== undefined) text = replaceValue(text, ['health', 'stores', i, 'url'], `"${url}"`)
     text = replaceValue(text, ['health', 'stores', i, 'password_file'], 'redis.password')
-    if (typeof store === 'object' && store.username === userOf(model.name))
-      text = replaceValue(text, ['health', 'stores', i, 'username'], userOf(server.name))
+    if (typeof store === 'object' && store.username === machineUserOf(model.name))
+      text = replaceValue(text, ['health', 'stores', i, 'username'], machineUserOf(server.name))
     ofModel.push(['health', 'stores', i, 'cert_file'], ['health', 'stores', i, 'key_file'])
   }
   const leftOut = ofModel.filter((path) => removeKey(text, path) !== text)
   // Another server's calls would hide the death of the model.
-  const heartbeats = (Array.isArray(settings.notify) ? settings.notify : []).flatMap((one, i) =>
-    one?.format === 'heartbeat' ? i : [],
+  const heartbeats = (Array.isArray(settings.notify) ? settings.notify : []).flatMap((receiver, i) =>
+    receiver?.format === 'heartbeat' ? i : [],
   )
   return {
     text: heartbeats.reduceRight((rest, i) => removeItem(rest, ['notify'], i), leftOut.reduce(removeKey, text)),
@@ -194,5 +198,5 @@ export function adaptOwnFile(
 /** Every machine can listen on a wildcard or a loopback address. */
 function isOfOneMachine(text: unknown): boolean {
   const read = readSocketAddress(String(text))
-  return 'problem' in read || !(isLoopback(read) || isWildcard(read.address))
+  return 'problem' in read || !(isLoopback(read) || isUnspecifiedAddress(read.address))
 }

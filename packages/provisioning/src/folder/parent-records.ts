@@ -15,19 +15,19 @@ interface Zone {
 export function parentRecords(design: Zone): string[] {
   const { zone } = design
   return [
-    ...nameServers(design).map(({ name }) => `${zone}. 300 IN NS ${name}.${zone}.`),
-    ...addressRecords(design, (name) => `${name}.${zone}. 300`),
+    ...nameServersOf(design).map(({ name }) => `${zone}. 300 IN NS ${name}.${zone}.`),
+    ...nameServerAddressRecords(design, (name) => `${name}.${zone}. 300`),
   ]
 }
 
 /** The A and AAAA records of the name servers, as lines of a zone file. */
-export function addressRecords(design: Zone, owner: (name: string) => string): string[] {
-  return nameServers(design).flatMap(({ name, addresses }) =>
+export function nameServerAddressRecords(design: Zone, owner: (name: string) => string): string[] {
+  return nameServersOf(design).flatMap(({ name, addresses }) =>
     addresses.map(({ address, family }) => `${owner(name)} IN ${family === 4 ? 'A' : 'AAAA'} ${address}`),
   )
 }
 
 /** The name servers of a zone, or examples if it has none yet. */
-export function nameServers({ servers }: Zone): readonly (DesignedServer | (typeof EXAMPLE_SERVERS)[number])[] {
+export function nameServersOf({ servers }: Zone): readonly (DesignedServer | (typeof EXAMPLE_SERVERS)[number])[] {
   return servers.length > 0 ? servers : EXAMPLE_SERVERS
 }

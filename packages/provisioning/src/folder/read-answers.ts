@@ -1,5 +1,12 @@
 import { domainToASCII } from 'node:url'
-import { formatAddress, isLoopback, isWildcard, readAddress, readSocketAddress, type SocketAddress } from '@windrose/ip'
+import {
+  formatAddress,
+  isLoopback,
+  isUnspecifiedAddress,
+  readAddress,
+  readSocketAddress,
+  type SocketAddress,
+} from '@windrose/ip'
 import { CommandFailure, ExitCode } from '@windrose/terminal'
 
 /*
@@ -71,9 +78,9 @@ export function readSite(text: string): GivenSite {
   if (name === undefined || list === undefined) {
     throw invalid('site', text, 'expected NAME=ADDRESS, such as fra=192.0.2.10, or dc1@Frankfurt=192.0.2.10')
   }
-  const addresses = words(list).map((one) => {
-    const address = readAddress(one)
-    if (address === undefined) throw invalid('endpoint', one, 'expected an IP address; the port belongs to --check')
+  const addresses = words(list).map((written) => {
+    const address = readAddress(written)
+    if (address === undefined) throw invalid('endpoint', written, 'expected an IP address; the port belongs to --check')
     return formatAddress(address)
   })
   if (addresses.length === 0) throw invalid('site', text, 'expected an IP address after "="')
@@ -82,12 +89,12 @@ export function readSite(text: string): GivenSite {
 
 /** Reads servers that are separated by commas or spaces. */
 export function readServers(text: string): GivenServer[] {
-  return words(text).map((one) => {
-    const [, label, site, written = '', inner] = /^(?:([^@=]+)(?:@([^=]+))?=)?([^/]*)(?:\/(.*))?$/s.exec(one)!
+  return words(text).map((entry) => {
+    const [, label, site, written = '', inner] = /^(?:([^@=]+)(?:@([^=]+))?=)?([^/]*)(?:\/(.*))?$/s.exec(entry)!
     const bare = readAddress(written)
     const address = readSocketAddress(bare === undefined ? written : withPort(formatAddress(bare), 53))
     if ('problem' in address || address.port === 0 || /^(?:0\.0\.0\.0|::)$/.test(address.address)) {
-      throw invalid('server', one, "expected SITE=ADDRESS with the machine's own address, such as fra=192.0.2.53")
+      throw invalid('server', entry, "expected SITE=ADDRESS with the machine's own address, such as fra=192.0.2.53")
     }
     return {
       label: label && readLabel('server name', label),
@@ -104,7 +111,7 @@ export function withPrivate(outer: SocketAddress, text: string | undefined): Ser
   if (
     'problem' in inner ||
     inner.family !== outer.family ||
-    isWildcard(inner.address) ||
+    isUnspecifiedAddress(inner.address) ||
     [inner, outer].some(isLoopback)
   )
     throw invalid('private address', text, 'expected PUBLIC/PRIVATE of one family, such as 192.0.2.53/10.0.0.5')

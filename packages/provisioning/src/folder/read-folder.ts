@@ -5,10 +5,10 @@ import { formatAddress, isLoopback, readAddress, readSocketAddress, type SocketA
 import { FOLDER_FORMAT } from '@windrose/migrations'
 import { CommandFailure, readTextFile } from '@windrose/terminal'
 import { fromInside, storeUrl } from './addresses.ts'
-import { parseSettings, storesOf } from './edits/edits.ts'
+import { parseSettings, storeUrlsOf } from './edits/edits.ts'
 import { CLUSTERS_FILE, KEY_FILE, OWN_FILE } from './layout.ts'
 import type { DesignedServer } from './member.ts'
-import { agentAt, type Member, machineOf } from './member.ts'
+import { agentAt, type FleetMember, machineOf } from './member.ts'
 import { formatMembers, MEMBERS_FILE, type RecordedServer, readMembers } from './members-file.ts'
 import { openFolder } from './open-folder.ts'
 import { readLabel, type ServerAddress, withPort } from './read-answers.ts'
@@ -22,16 +22,16 @@ export interface FolderServer extends DesignedServer {
 }
 
 /** A server with its addresses, or an agent. */
-export type FolderMember = FolderServer | (Member & { readonly addresses?: undefined; readonly store?: undefined })
+export type FolderMember = FolderServer | (FleetMember & { readonly addresses?: undefined; readonly store?: undefined })
 
 /** The fleet that a folder of `init --servers` describes. */
-export interface Fleet {
+export interface FleetFolder {
   readonly dir: string
   /** The servers' host names are in this zone. */
   readonly zone: string
   /** At least one. A new server is modelled on the first. */
   readonly servers: readonly FolderServer[]
-  readonly agents: readonly Member[]
+  readonly agents: readonly FleetMember[]
   /** The stores of the first server that `init` did not make. */
   readonly otherStores: readonly string[]
   /** The servers whose store has no administrator, and so cannot change its users while it runs. */
@@ -42,7 +42,7 @@ export interface Fleet {
 }
 
 /** Opens a folder, and takes the zone and the members from its record. Throws a CommandFailure. */
-export function readFolder(dir: string): Fleet {
+export function readFolder(dir: string): FleetFolder {
   openFolder(dir)
   if (existsSync(join(dir, CLUSTERS_FILE)))
     throw new CommandFailure(
@@ -86,7 +86,7 @@ export function readFolder(dir: string): Fleet {
     zone,
     servers,
     agents: record.agents.map(agentAt),
-    otherStores: storesOf(parseSettings(join(dir, first.name, OWN_FILE))).filter(
+    otherStores: storeUrlsOf(parseSettings(join(dir, first.name, OWN_FILE))).filter(
       (url) => !servers.some(({ store }) => store === url) && url !== storeUrl(fromInside(first)),
     ),
     withoutAdministrator: servers.flatMap(({ name, store }) =>
@@ -98,7 +98,7 @@ export function readFolder(dir: string): Fleet {
 }
 
 /** `readFolder` for the verbs that change the members. */
-export function readChangeableFolder(dir: string): Fleet {
+export function readChangeableFolder(dir: string): FleetFolder {
   const fleet = readFolder(dir)
   if (!fleet.sharesNothing) return fleet
   throw new CommandFailure(
@@ -117,7 +117,7 @@ export function isServer(member: FolderMember): member is FolderServer {
 }
 
 /** Lists the servers, and then the agents. */
-export function membersOf({ servers, agents }: Pick<Fleet, 'servers' | 'agents'>): readonly FolderMember[] {
+export function fleetMembers({ servers, agents }: Pick<FleetFolder, 'servers' | 'agents'>): readonly FolderMember[] {
   return [...servers, ...agents]
 }
 
@@ -125,8 +125,8 @@ export function membersOf({ servers, agents }: Pick<Fleet, 'servers' | 'agents'>
 export function formatRecord(zone: string, members: readonly FolderMember[]): string {
   return formatMembers({
     zone,
-    servers: members.filter(isServer).map((one) => ({ ...one, hasStore: one.store !== undefined })),
-    agents: members.flatMap((one) => (isServer(one) ? [] : one.vantage)),
+    servers: members.filter(isServer).map((server) => ({ ...server, hasStore: server.store !== undefined })),
+    agents: members.flatMap((member) => (isServer(member) ? [] : member.vantage)),
   })
 }
 
@@ -140,7 +140,7 @@ export function certifiedZones(dir: string, servers: readonly DesignedServer[]):
 }
 
 /** Lists the URLs of the stores that run beside the servers. */
-export function storesOfInit({ servers }: Fleet): readonly string[] {
+export function storesOfInit({ servers }: FleetFolder): readonly string[] {
   return servers.flatMap(({ store }) => store ?? [])
 }
 
@@ -152,16 +152,16 @@ export function readServer(folder: string, name: string): RecordedServer {
     [texts ?? []]
       .flat()
       .map((text) => readSocketAddress(String(text)))
-      .flatMap((one) => ('problem' in one ? [] : one))
+      .flatMap((read) => ('problem' in read ? [] : read))
   const listening = read(listen)
   // Behind NAT, only the certificate has the addresses that others use. There, a private one follows its public one.
   const certified = read(certificateOf(folder, name)?.addresses.map((address) => withPort(address, 53)))
   const socketOf = ({ address }: SocketAddress): SocketAddress | undefined =>
-    listening.find((one) => one.address === address)
+    listening.find((listener) => listener.address === address)
   const addresses = [...Map.groupBy(certified, ({ family }) => family).values()].flatMap(
     (group): readonly ServerAddress[] => {
       const inner = group.length === 2 && socketOf(group[0]!) === undefined ? socketOf(group[1]!) : undefined
-      if (inner === undefined) return group.map((one) => socketOf(one) ?? one)
+      if (inner === undefined) return group.map((listener) => socketOf(listener) ?? listener)
       return [{ ...inner, address: group[0]!.address, private: inner.address }]
     },
   )
@@ -203,6 +203,9 @@ export function readCertificate(file: string): CertifiedNames | undefined {
 export function certifiedNames({ subjectAltName }: X509Certificate): CertifiedNames {
   const names = subjectAltName?.split(', ') ?? []
   const ofKind = (kind: string): string[] =>
-    names.flatMap((one) => (one.startsWith(kind) ? one.slice(kind.length) : []))
-  return { hosts: ofKind('DNS:'), addresses: ofKind('IP Address:').map((one) => formatAddress(readAddress(one)!)) }
+    names.flatMap((name) => (name.startsWith(kind) ? name.slice(kind.length) : []))
+  return {
+    hosts: ofKind('DNS:'),
+    addresses: ofKind('IP Address:').map((address) => formatAddress(readAddress(address)!)),
+  }
 }

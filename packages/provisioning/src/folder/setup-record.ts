@@ -1,6 +1,6 @@
 import { existsSync, mkdirSync, readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import { reasonOf, replaceFileSync } from '@windrose/system'
+import { describeFileError, replaceFileSync } from '@windrose/system'
 import { CommandFailure } from '@windrose/terminal'
 
 /** In /etc/windrose. It has the record, and copies of the files that `--replace` has replaced. */
@@ -15,19 +15,19 @@ export interface SetupRecord {
 }
 
 /** Undefined on a machine where the command has not run. Throws a CommandFailure. */
-export function readRecord(etc: string): SetupRecord | undefined {
+export function readSetupRecord(etc: string): SetupRecord | undefined {
   const file = recordFileIn(etc)
   if (!existsSync(file)) return undefined
   try {
     const { digests, toRestart } = JSON.parse(readFileSync(file, 'utf8'))
     return { digests: Object.fromEntries(Object.entries<string>(digests)), toRestart: [...toRestart] }
   } catch (error) {
-    throw new CommandFailure(`cannot read ${file} (${reasonOf(error)}): delete it, and run this again`)
+    throw new CommandFailure(`cannot read ${file} (${describeFileError(error)}): delete it, and run this again`)
   }
 }
 
 /** Replaces the setup record of this machine. */
-export function writeRecord(etc: string, record: SetupRecord): void {
+export function writeSetupRecord(etc: string, record: SetupRecord): void {
   mkdirSync(dirname(recordFileIn(etc)), { recursive: true, mode: 0o700 })
   replaceFileSync(recordFileIn(etc), `${JSON.stringify(record, null, 2)}\n`, { mode: 0o600 })
 }

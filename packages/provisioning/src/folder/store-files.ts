@@ -1,8 +1,8 @@
 import { join } from 'node:path'
 import { ADMINISTRATOR_ACL, agentAcl, STORE_LIMITS, STORE_MEMORY, serverAcl, WRITTEN_BY_AGENTS } from '@windrose/store'
-import { addressOf, fromInside, STORE_PORT } from './addresses.ts'
+import { fromInside, STORE_PORT, storeAddressOf } from './addresses.ts'
 import type { DesignedServer } from './member.ts'
-import { hashPassword, type Member, machineOf, randomSecret, userOf } from './member.ts'
+import { type FleetMember, hashPassword, machineOf, machineUserOf, randomSecret } from './member.ts'
 import type { NewFile } from './write-new-files.ts'
 
 /** Paths in a machine's folder, which are also those below /etc. */
@@ -17,7 +17,7 @@ export const ADMINISTRATOR = 'windrose_admin'
 export function storeFiles(server: DesignedServer, users: readonly string[], trialDir: string | undefined): NewFile[] {
   const password = randomSecret()
   const text = formatRedis(
-    addressOf(fromInside(server)),
+    storeAddressOf(fromInside(server)),
     [formatAdministrator(password), ...users],
     trialDir && join(trialDir, server.name, 'redis'),
   )
@@ -28,9 +28,9 @@ export function storeFiles(server: DesignedServer, users: readonly string[], tri
 }
 
 /** A line of redis.conf. */
-export function formatUser(member: Member, passwordHash: string, namespace = 'default'): string {
+export function formatUser(member: FleetMember, passwordHash: string, namespace = 'default'): string {
   const rules = member.kind === 'server' ? serverAcl(namespace) : agentAcl(namespace, member, WRITTEN_BY_AGENTS)
-  return `user ${userOf(machineOf(member))} #${passwordHash} ${rules}`
+  return `user ${machineUserOf(machineOf(member))} #${passwordHash} ${rules}`
 }
 
 /** Formats the line of redis.conf that defines the administrator. */

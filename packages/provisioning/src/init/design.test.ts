@@ -4,7 +4,7 @@ import { readWritten } from '../../../config/src/testing/written-configuration.t
 import { parentRecords } from '../folder/parent-records.ts'
 import { askQuestions } from './ask-questions.ts'
 import { design, refuseLostRecords } from './design.ts'
-import { formatOwnFile, formatSingleFile } from './print-configuration.ts'
+import { formatOwnFile, formatSingleFile } from './format-configuration.ts'
 
 const BASE = { zone: 'gslb.example.com', site: ['fra=192.0.2.10', 'iad=198.51.100.10'], check: 'tcp:443' }
 const siteOf = (text: string) => design({ ...BASE, site: [text] }).sites[0]
@@ -128,7 +128,7 @@ test('any text is refused with a message, or gives names that are safe in paths 
         const names = [
           zone,
           ...sites.map(({ name }) => name),
-          ...servers.flatMap((one) => [one.name, one.vantage]),
+          ...servers.flatMap((server) => [server.name, server.vantage]),
           ...agents,
         ]
         return names.every((name) => /^[a-z\d][a-z\d.-]*$/.test(name))

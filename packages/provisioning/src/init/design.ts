@@ -1,7 +1,7 @@
 import { containsAddress, isLoopback, maskAddress, readAddress } from '@windrose/ip'
 import { CommandFailure, ExitCode } from '@windrose/terminal'
 import { type DesignedServer, INIT_LIMITS, refuseReserved } from '../folder/member.ts'
-import { nameServers } from '../folder/parent-records.ts'
+import { nameServersOf } from '../folder/parent-records.ts'
 import {
   type GivenCheck,
   type GivenServer,
@@ -102,7 +102,7 @@ export function design(answers: InitAnswers, steersWww = true): Design {
   const receiver = notify === undefined ? undefined : readReceiver(notify, smtp, mailFrom)
   if (receiver?.assumption !== undefined) assumptions.push(receiver.assumption)
   const check = readCheck(answers.check)
-  const hosts = nameServers({ zone, servers }).map(({ name }) => `${name}.${zone}`)
+  const hosts = nameServersOf({ zone, servers }).map(({ name }) => `${name}.${zone}`)
   const asked = steersWww ? chooseSteered(zone, check?.host, hosts) : []
   const { zoneFile: file } = answers
   const addresses = sites.flatMap((site) => site.addresses)
@@ -177,16 +177,16 @@ function designServers(
 ): DesignedServer[] {
   const isSite = (name: string | undefined): boolean => sites.some((site) => site.name === name)
   const machines: GivenServer[][] = []
-  for (const one of given) {
-    if (given.some((other) => other !== one && other.address.address === one.address.address)) {
-      throw usage(`two servers have the address ${one.address.address}: give each its own`)
+  for (const server of given) {
+    if (given.some((other) => other !== server && other.address.address === server.address.address)) {
+      throw usage(`two servers have the address ${server.address.address}: give each its own`)
     }
-    const isOfFamily = ({ address }: GivenServer): boolean => address.family === one.address.family
+    const isOfFamily = ({ address }: GivenServer): boolean => address.family === server.address.family
     const same = machines.find(
-      (parts) => one.label !== undefined && parts[0]!.label === one.label && !parts.some(isOfFamily),
+      (parts) => server.label !== undefined && parts[0]!.label === server.label && !parts.some(isOfFamily),
     )
-    if (same === undefined) machines.push([one])
-    else same.push(one)
+    if (same === undefined) machines.push([server])
+    else same.push(server)
     limit('servers', machines)
   }
   const servers = machines.map((parts, i) => {
@@ -208,7 +208,7 @@ function siteBeside(text: string, sites: readonly DesignedSite[]): DesignedSite 
   const address = readAddress(text)!
   const length = address.length === 4 ? 24 : 48
   const network = { address: maskAddress(address, length), length }
-  return sites.find(({ addresses }) => addresses.some((one) => containsAddress(network, readAddress(one)!)))
+  return sites.find(({ addresses }) => addresses.some((address) => containsAddress(network, readAddress(address)!)))
 }
 
 /** Stores at different sites come first: they are not lost together. */

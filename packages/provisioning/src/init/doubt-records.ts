@@ -2,7 +2,7 @@ import { formatName, type Name, nameInRdata, Rtype } from '@windrose/dns'
 import type { ExportedRecord } from '@windrose/importers'
 
 /** Why a line of a zone file is refused, and what to do. */
-export interface Refusal {
+export interface LineRefusal {
   readonly line: number
   readonly what: string
 }
@@ -11,10 +11,10 @@ export interface Refusal {
  * Finds the records that may not be what the provider served, or that a zone file cannot hold. `records` are those that the new zone
  * would keep, and `hosts` the names that it gives new addresses.
  */
-export function findDoubts(records: readonly ExportedRecord[], zone: string, hosts: readonly string[]): Refusal[] {
-  const owners = Map.groupBy(records, ownerOf)
+export function findDoubts(records: readonly ExportedRecord[], zone: string, hosts: readonly string[]): LineRefusal[] {
+  const owners = Map.groupBy(records, ownerHost)
   const answersOf = (group: readonly ExportedRecord[]): number =>
-    new Set(group.filter(isAddress).map((one) => isAlias(one) && targetOf(one))).size
+    new Set(group.filter(isAddress).map((record) => isAlias(record) && targetOf(record))).size
   const answers = new Map(owners.entries().map(([owner, group]) => [owner, answersOf(group)]))
   // A wildcard of the apex matches every slip too, so it proves nothing.
   const answersAt = (host: string): boolean =>
@@ -38,17 +38,17 @@ export function findDoubts(records: readonly ExportedRecord[], zone: string, hos
     if (undotted !== undefined && target?.startsWith(`${undotted.toLowerCase()}.`))
       if (isInZone(target, zone) && !answersAt(target))
         return `"${undotted}" has no final dot, so it means ${target}, which has no records: write the whole name with a final dot`
-    if (isAlias(record) && answers.get(ownerOf(record))! > 1)
+    if (isAlias(record) && answers.get(ownerHost(record))! > 1)
       return 'the name has an alias, and also another alias or addresses: keep one of them'
-    if (record.rtype === Rtype.CNAME && owners.get(ownerOf(record))!.some(({ rtype }) => rtype !== Rtype.CNAME))
+    if (record.rtype === Rtype.CNAME && owners.get(ownerHost(record))!.some(({ rtype }) => rtype !== Rtype.CNAME))
       return 'a CNAME record cannot stand beside other records: write ALIAS in place of CNAME, or delete the others'
-    if (record.rtype === Rtype.CNAME && owners.get(ownerOf(record))!.some((other) => targetOf(other) !== target))
+    if (record.rtype === Rtype.CNAME && owners.get(ownerHost(record))!.some((other) => targetOf(other) !== target))
       return 'a name can have only one CNAME record: keep one of them'
     return undefined
   }
   return records.flatMap((record) => {
     const doubt = doubtOf(record)
-    return doubt === undefined ? [] : { line: record.position.line, what: `${ownerOf(record)}: ${doubt}` }
+    return doubt === undefined ? [] : { line: record.position.line, what: `${ownerHost(record)}: ${doubt}` }
   })
 }
 
@@ -82,7 +82,7 @@ export function isInZone(host: string, zone: string): boolean {
 }
 
 /** In lower case, without a final dot. */
-export function ownerOf({ owner }: ExportedRecord): string {
+export function ownerHost({ owner }: ExportedRecord): string {
   return hostOf(owner)
 }
 

@@ -1,10 +1,10 @@
 import type { ExportedRecord } from '@windrose/importers'
-import { isInZone, ownerOf, targetOf } from './doubt-records.ts'
-import { isMoving, refuse, spend, type Work } from './moving-zone.ts'
+import { isInZone, ownerHost, targetOf } from './doubt-records.ts'
+import { isMoving, refuseRecord, spend, type ZoneRewrite } from './moving-zone.ts'
 import { composeSpf, formatFixedTerm, readAddressTerm, readSpf } from './spf.ts'
 
 /** The term `a` gives way to the addresses that it meant. `mx` needs nothing, because the MX hosts keep their addresses. */
-export function fixSpf(work: Work, record: ExportedRecord): ExportedRecord {
+export function fixSpf(work: ZoneRewrite, record: ExportedRecord): ExportedRecord {
   const text = readSpf(record)
   const fixed = text
     ?.split(' ')
@@ -17,8 +17,8 @@ export function fixSpf(work: Work, record: ExportedRecord): ExportedRecord {
   return { ...record, rdata: composeSpf(fixed) }
 }
 
-function fixTerm(work: Work, record: ExportedRecord, written: string): readonly string[] {
-  const term = readAddressTerm(written, ownerOf(record))
+function fixTerm(work: ZoneRewrite, record: ExportedRecord, written: string): readonly string[] {
+  const term = readAddressTerm(written, ownerHost(record))
   if (term === undefined) return [written]
   const { mechanism, domain } = term
   const isOpen = mechanism === 'ptr' || domain.includes('%')
@@ -34,6 +34,6 @@ function fixTerm(work: Work, record: ExportedRecord, written: string): readonly 
   if (records !== undefined && !isOpen) return terms
   const example = terms.slice(0, 4).join(' ') || `${term.qualifier}ip4:ADDRESS`
   const what = `the SPF term ${JSON.stringify(written)} relies on the addresses of ${host}, which change. Delete it, or write the machines that send mail in its place: "${example}"`
-  refuse(work, record, what)
+  refuseRecord(work, record, what)
   return [written]
 }

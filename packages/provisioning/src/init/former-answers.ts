@@ -1,6 +1,6 @@
 import { Rtype } from '@windrose/dns'
 import type { ExportedRecord } from '@windrose/importers'
-import { isAddress, isAlias, isInZone, ownerOf, parentsOf, targetOf } from './doubt-records.ts'
+import { isAddress, isAlias, isInZone, ownerHost, parentsOf, targetOf } from './doubt-records.ts'
 import { readSpf } from './spf.ts'
 
 /** What the former provider answered when it was asked for the addresses of a name. */
@@ -20,7 +20,7 @@ export class FormerAnswers {
 
   constructor(zone: string, records: readonly ExportedRecord[]) {
     this.#zone = zone
-    this.#nodes = new Map([...Map.groupBy(records, ownerOf)].map(([owner, group]) => [owner, sortRecords(group)]))
+    this.#nodes = new Map([...Map.groupBy(records, ownerHost)].map(([owner, group]) => [owner, sortRecords(group)]))
     this.#names = new Set([...this.#nodes.keys()].flatMap((owner) => [owner, ...parentsOf(owner)]))
   }
 

@@ -2,13 +2,19 @@ import { isLoopback } from '@windrose/ip'
 import { CommandFailure, ExitCode } from '@windrose/terminal'
 import { formatList } from '@windrose/text'
 import { agentSteps, installStep, writeDerived } from '../clusters/carry-out.ts'
-import { type Cluster, formatClusters, OBJECT_NAME, SECRET_FILE, VALUES_FILE } from '../clusters/cluster-folder.ts'
+import {
+  type ClusterMember,
+  formatClusters,
+  OBJECT_NAME,
+  SECRET_FILE,
+  VALUES_FILE,
+} from '../clusters/cluster-folder.ts'
 import { deriveClusters } from '../clusters/derive-clusters.ts'
 import { formatSecret, makeOwnSecrets } from '../clusters/secret-file.ts'
 import { formatNewValues } from '../clusters/values-file.ts'
 import { STORE_PORT } from '../folder/addresses.ts'
 import { CERTIFICATE_YEARS, createPrivateAuthority } from '../folder/authority.ts'
-import { scalar } from '../folder/edits/edit-yaml.ts'
+import { yamlScalar } from '../folder/edits/edit-yaml.ts'
 import { ignoreSecrets } from '../folder/ignore-secrets.ts'
 import { CLUSTERS_FILE, FLEET_FOLDER, STEPS_FILE } from '../folder/layout.ts'
 import { agentAt, makeSecrets, refuseReserved, secretFiles } from '../folder/member.ts'
@@ -16,10 +22,10 @@ import { parentRecords } from '../folder/parent-records.ts'
 import { type GivenSite, invalid, readSite } from '../folder/read-answers.ts'
 import { FLEET_FILE } from '../folder/revision/pulled-header.ts'
 import { type NewFile, writeNewFiles } from '../folder/write-new-files.ts'
-import { formatSteps, type Step, step } from '../steps/step.ts'
+import { type FleetStep, formatSteps, step } from '../steps/step.ts'
 import { type Design, design, type InitAnswers, type Leniency } from './design.ts'
+import { formatAliases, formatCheck, formatSites, formatVantages } from './format-configuration.ts'
 import { configurationFiles, operatorFiles } from './machine-files.ts'
-import { formatCheck, formatSites, formatVantages, printAliases } from './print-configuration.ts'
 
 /** Reads `fra=192.0.2.53,dc2@Ashburn=198.51.100.53`. Throws a usage error. */
 export function readClusters(texts: readonly string[]): GivenSite[] {
@@ -81,7 +87,7 @@ const ANY_APPLICATION =
 const LENIENT: Leniency = { statuses: '200-499', takesAnyCertificate: true }
 
 /** The files of a new cluster that nothing else in the folder has. */
-export function clusterFiles(cluster: Cluster, image: string | undefined): NewFile[] {
+export function clusterFiles(cluster: ClusterMember, image: string | undefined): NewFile[] {
   const site = cluster.vantage
   return [
     { path: `${site}/${SECRET_FILE}`, text: formatSecret(site, makeOwnSecrets()), isSecret: true },
@@ -104,7 +110,7 @@ export async function writeClusters(
     ...configurationFiles(designed, `${FLEET_FOLDER}/${FLEET_FILE}`, formatFleetFile(designed)),
     ...operatorFiles(designed, authority, secret),
     { path: CLUSTERS_FILE, text: formatClusters(fleet) },
-    ...clusters.flatMap((one) => clusterFiles(one, image)),
+    ...clusters.flatMap((cluster) => clusterFiles(cluster, image)),
     ...agents.flatMap((vantage) => secretFiles(agentAt(vantage), makeSecrets())),
     { path: STEPS_FILE, text: `${steps}\n` },
   ]
@@ -128,7 +134,7 @@ const IGNORED = `# The secrets of windrose. Back them up elsewhere. gslb/ and th
 *.token
 `
 
-function firstSteps(designed: Design, clusters: readonly Cluster[]): Step[] {
+function firstSteps(designed: Design, clusters: readonly ClusterMember[]): FleetStep[] {
   const { zone } = designed
   const stores = clusters.flatMap(({ hasStore, addresses }) => (hasStore ? addresses[0]!.address : []))
   return [
@@ -158,10 +164,10 @@ const ANY_ANSWER = `${ROUTED_HOST} Any answer below 500 passes, so an applicatio
 
 function formatFleetFile(designed: Design): string {
   const { zone, sites, check, leniency } = designed
-  const { services, steer } = printAliases(designed)
+  const { services, steer } = formatAliases(designed)
   const template = (policy: string): string => `  ${policy}:
     policy: ${policy}${check === undefined ? '' : '\n    checks: [app]'}
-    pools: { ${sites.map(({ name }) => `${scalar(name)}: []`).join(', ')} }`
+    pools: { ${sites.map(({ name }) => `${yamlScalar(name)}: []`).join(', ')} }`
   return `${[
     `# Made by "windrose init". The settings of all clusters, without any secret. Keep ${FLEET_FOLDER}/ in git.
 # After a change: windrose fleet sync, then helm upgrade in each cluster.`,

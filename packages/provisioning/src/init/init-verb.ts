@@ -22,10 +22,10 @@ import { writeNewFiles } from '../folder/write-new-files.ts'
 import { formatNextCommand } from '../steps/step.ts'
 import { askQuestions } from './ask-questions.ts'
 import { type Design, design, type InitAnswers, refuseLostRecords } from './design.ts'
+import { formatSingleFile } from './format-configuration.ts'
 import { designClusters, writeClusters } from './init-clusters.ts'
 import { configurationFiles, machineFiles } from './machine-files.ts'
 import { nextSteps } from './next-steps.ts'
-import { formatSingleFile } from './print-configuration.ts'
 
 interface InitInput extends Partial<InitAnswers> {
   readonly dir: string

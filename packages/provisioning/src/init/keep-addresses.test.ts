@@ -6,7 +6,7 @@ import { Rtype } from '@windrose/dns'
 import fc from 'fast-check'
 import { parse } from 'yaml'
 import { design } from './design.ts'
-import { formatSingleFile, formatZoneFile } from './print-configuration.ts'
+import { formatSingleFile, formatZoneFile } from './format-configuration.ts'
 import { composeSpf, formatFixedTerm, readAddressTerm, readSpf } from './spf.ts'
 import { takeZoneFile } from './take-zone-file.ts'
 

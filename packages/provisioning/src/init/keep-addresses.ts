@@ -1,10 +1,10 @@
 import { formatRdata, formatRtype, type Name, Rtype, readName } from '@windrose/dns'
 import { type ExportedRecord, findProviderService } from '@windrose/importers'
 import { formatFirst } from '@windrose/text'
-import { isAlias, ownerOf, type Refusal, targetOf } from './doubt-records.ts'
+import { isAlias, type LineRefusal, ownerHost, targetOf } from './doubt-records.ts'
 import { fixSpf } from './fix-spf.ts'
 import { isPointer } from './former-answers.ts'
-import { COPIES_MAX, isMoving, type MovingZone, refuse, spend, type Work } from './moving-zone.ts'
+import { COPIES_MAX, isMoving, type MovingZone, refuseRecord, spend, type ZoneRewrite } from './moving-zone.ts'
 
 /** The records of a zone in which nothing but the web site follows the new addresses. */
 export interface KeptAddresses {
@@ -12,7 +12,7 @@ export interface KeptAddresses {
   readonly records: readonly ExportedRecord[]
   /** What has changed and why, in sentences. */
   readonly reasons: readonly string[]
-  readonly refusals: readonly Refusal[]
+  readonly refusals: readonly LineRefusal[]
   /** The names whose CNAME or alias has given way to the former addresses. */
   readonly pinnedNames: readonly string[]
 }
@@ -24,8 +24,8 @@ export interface KeptAddresses {
 export function keepAddresses(records: readonly ExportedRecord[], moving: MovingZone): KeptAddresses {
   const servers = new Set(records.filter(namesServer).map(targetOf))
   const pinned = new Set(records.filter((record) => meansMachine(moving, record, servers)))
-  const pinnedNames = [...new Set(pinned.values().map(ownerOf))]
-  const work: Work = {
+  const pinnedNames = [...new Set(pinned.values().map(ownerHost))]
+  const work: ZoneRewrite = {
     ...moving,
     targets: new Set(records.map(targetOf)),
     pinned,
@@ -64,7 +64,7 @@ function meansMachine(
   record: ExportedRecord,
   servers: ReadonlySet<string | undefined>,
 ): boolean {
-  const owner = ownerOf(record)
+  const owner = ownerHost(record)
   // A name with an underscore is not a host.
   if (!isPointer(record) || /(^|\.)_/.test(owner)) return false
   const { path, records = [] } = former.resolve(targetOf(record)!)
@@ -75,7 +75,7 @@ function meansMachine(
 }
 
 /** A CNAME or alias gives way to the records that it led to. */
-function pinPointer(work: Work, record: ExportedRecord): readonly ExportedRecord[] {
+function pinPointer(work: ZoneRewrite, record: ExportedRecord): readonly ExportedRecord[] {
   const { path, records = [] } = work.former.resolve(targetOf(record)!)
   if (isPointer(records[0]!)) return [{ ...record, rdata: records[0]!.rdata }]
   // A CNAME also gave its name the mail records of its target.
@@ -98,7 +98,7 @@ function namesServer(record: ExportedRecord): boolean {
 const RENAMABLE_SERVICE = /^_(xmpps?-(client|server)|sips?|minecraft|ts3)\./
 
 /** A record that names a server gets a new name with the former addresses. */
-function fixTarget(work: Work, record: ExportedRecord): ExportedRecord {
+function fixTarget(work: ZoneRewrite, record: ExportedRecord): ExportedRecord {
   const target = targetOf(record)
   if (!namesServer(record) || target === undefined || !isMoving(work, target)) return record
   const substitute = findSubstitute(work, record, target)
@@ -108,7 +108,7 @@ function fixTarget(work: Work, record: ExportedRecord): ExportedRecord {
 }
 
 /** Without an MX record, mail goes to the addresses of the domain: RFC 5321 section 5.1. */
-function addImplicitMx(work: Work): void {
+function addImplicitMx(work: ZoneRewrite): void {
   const { zone, former } = work
   const { records = [] } = former.resolve(zone)
   const [first] = records
@@ -124,7 +124,7 @@ function addImplicitMx(work: Work): void {
 }
 
 /** Adds a name with the former addresses of the record's target, and returns it. Refuses the record if that would not do. */
-function findSubstitute(work: Work, record: ExportedRecord, target: string): string | undefined {
+function findSubstitute(work: ZoneRewrite, record: ExportedRecord, target: string): string | undefined {
   const { records = [] } = work.former.resolve(target)
   const label = record.rtype === Rtype.MX ? 'mx' : record.rtype === Rtype.NS ? 'dns' : 'srv'
   const key = `${label} ${target}`
@@ -138,10 +138,10 @@ function findSubstitute(work: Work, record: ExportedRecord, target: string): str
     const data = formatData(record).split(' ')
     const lines = [
       ...(values.length === 0 ? ['A ADDRESS'] : values).map((value) => `${name}. ${value}`),
-      `${ownerOf(record)}. ${data.map((word) => (word.toLowerCase() === `${target}.` ? `${name}.` : word)).join(' ')}`,
+      `${ownerHost(record)}. ${data.map((word) => (word.toLowerCase() === `${target}.` ? `${name}.` : word)).join(' ')}`,
     ]
     const what = `the ${data[0]} record names ${target}, whose addresses change. ${obstacle}: ${lines.map((line) => `"${line}"`).join(', ')}`
-    return refuse(work, record, what)
+    return refuseRecord(work, record, what)
   }
   if (isKnown) return name
   for (const source of spend(work, record, records)) {
@@ -166,8 +166,8 @@ const UNKNOWN_ADDRESS =
   'The file does not show its former ones. Delete the record, or give the server a name of its own, and write'
 
 /** Why the server cannot simply get another name, and what to do before it does. */
-function findObstacle({ former }: Work, record: ExportedRecord, target: string): string | undefined {
-  const owner = ownerOf(record)
+function findObstacle({ former }: ZoneRewrite, record: ExportedRecord, target: string): string | undefined {
+  const owner = ownerHost(record)
   if (record.rtype === Rtype.NS)
     return "Give the name server a name of its own, also in its zone's NS records, and write"
   const isMail = record.rtype === Rtype.MX
@@ -181,7 +181,7 @@ function findObstacle({ former }: Work, record: ExportedRecord, target: string):
     : undefined
 }
 
-function findFreeName({ zone, former, hosts, targets, substitutes }: Work, label: string): string {
+function findFreeName({ zone, former, hosts, targets, substitutes }: ZoneRewrite, label: string): string {
   const taken = new Set([...hosts, ...substitutes.values()])
   for (let number = 1; ; number++) {
     const name = `${label}${number === 1 ? '' : number}.${zone}`

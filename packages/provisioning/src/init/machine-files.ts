@@ -10,9 +10,9 @@ import { formatTokenList } from '../folder/derived/token-list.ts'
 import { FLEET_FOLDER, INSTALLED, RECEIVERS_FILE, SHARED_FOLDER, TOKENS_FILE } from '../folder/layout.ts'
 import {
   agentAt,
+  type FleetMember,
   formatKeyFile,
   hashPassword,
-  type Member,
   machineOf,
   makeSecrets,
   randomSecret,
@@ -23,7 +23,7 @@ import { FLEET_FILE } from '../folder/revision/pulled-header.ts'
 import { formatUser, storeFiles } from '../folder/store-files.ts'
 import type { NewFile } from '../folder/write-new-files.ts'
 import type { Design } from './design.ts'
-import { formatFleetFile, formatOwnFile, formatZoneFile } from './print-configuration.ts'
+import { formatFleetFile, formatOwnFile, formatZoneFile } from './format-configuration.ts'
 
 /** A configuration, and the zone file beside it. */
 export function configurationFiles(design: Design, path: string, text: string): NewFile[] {
@@ -44,7 +44,7 @@ export async function machineFiles(
   secret: string,
 ): Promise<NewFile[]> {
   const { zone, isTrial } = design
-  const servers = design.servers.map(({ name, vantage }): Member => ({ kind: 'server', name, vantage }))
+  const servers = design.servers.map(({ name, vantage }): FleetMember => ({ kind: 'server', name, vantage }))
   const machines = [...servers, ...design.agents.map(agentAt)].map((member) => ({ member, ...makeSecrets() }))
   const keys = formatKeyFile(new Map(machines.map(({ member, publicKey }) => [writerKey(member), [publicKey]])))
   const recorded = design.servers.map((server) => ({ ...server, hasStore: design.stores.includes(server) }))

@@ -4,12 +4,12 @@ import type { DesignedServer } from '../folder/member.ts'
 import { agentAt } from '../folder/member.ts'
 import { parentRecords } from '../folder/parent-records.ts'
 import { withPort } from '../folder/read-answers.ts'
-import { asFolderServer, membersOf } from '../folder/read-folder.ts'
+import { asFolderServer, fleetMembers } from '../folder/read-folder.ts'
 import { FLEET_FILE } from '../folder/revision/pulled-header.ts'
 import { trialAgentCommand } from '../steps/joining-steps.ts'
 import { listSteps } from '../steps/list-steps.ts'
-import { formatSteps, type Step, step } from '../steps/step.ts'
-import { NO_WORK } from '../steps/work.ts'
+import { NO_WORK } from '../steps/pending-work.ts'
+import { type FleetStep, formatSteps, step } from '../steps/step.ts'
 import type { Design } from './design.ts'
 
 /** What to do with the files, as numbered steps. Paths are relative to the folder that has them. */
@@ -17,7 +17,7 @@ export function nextSteps(design: Design): string {
   return formatSteps(design.servers.length === 0 ? alone(design) : design.isTrial ? trial(design) : production(design))
 }
 
-function alone(design: Design): Step[] {
+function alone(design: Design): FleetStep[] {
   const { zone, sites } = design
   return [
     step(
@@ -37,7 +37,7 @@ function alone(design: Design): Step[] {
   ]
 }
 
-function trial(design: Design): Step[] {
+function trial(design: Design): FleetStep[] {
   const { zone, servers, stores, agents } = design
   const { address, port } = servers[0]!.addresses[0]!
   return [
@@ -57,8 +57,10 @@ function trial(design: Design): Step[] {
   ]
 }
 
-function production(design: Design): Step[] {
-  const servers = design.servers.map((one) => asFolderServer({ ...one, hasStore: design.stores.includes(one) }))
+function production(design: Design): FleetStep[] {
+  const servers = design.servers.map((server) =>
+    asFolderServer({ ...server, hasStore: design.stores.includes(server) }),
+  )
   const fleet = {
     ...design,
     dir: '.',
@@ -69,16 +71,18 @@ function production(design: Design): Step[] {
     sharesNothing: design.stores.length === 0,
   }
   return [
-    ...listSteps(fleet, { ...NO_WORK, isFounding: true, bare: membersOf(fleet) }),
+    ...listSteps(fleet, { ...NO_WORK, isFounding: true, bare: fleetMembers(fleet) }),
     change(design, (server) => (server === design.servers[0] ? '' : ` --api https://${apiOf(server)}`)),
   ]
 }
 
-function change({ servers, stores }: Design, optionsFor: (server: DesignedServer) => string): Step {
+function change({ servers, stores }: Design, optionsFor: (server: DesignedServer) => string): FleetStep {
   const file = `${FLEET_FOLDER}/${FLEET_FILE}`
   return step(
     `Keep ${FLEET_FOLDER}/ in git. Later, to change sites, services or records, edit the files in it, and then:`,
     `windrose check ${file}`,
-    ...(stores.length > 0 ? servers.slice(0, 1) : servers).map((one) => `windrose apply ${file}${optionsFor(one)}`),
+    ...(stores.length > 0 ? servers.slice(0, 1) : servers).map(
+      (server) => `windrose apply ${file}${optionsFor(server)}`,
+    ),
   )
 }

@@ -5,7 +5,7 @@ import { readConfiguration } from '@windrose/config'
 import { CommandFailure } from '@windrose/terminal'
 import fc from 'fast-check'
 import { design } from './design.ts'
-import { formatSingleFile, formatZoneFile } from './print-configuration.ts'
+import { formatSingleFile, formatZoneFile } from './format-configuration.ts'
 import { readZoneFile, takeZoneFile } from './take-zone-file.ts'
 
 const ZONE = {
@@ -274,7 +274,9 @@ test('a zone file of more than 4 MiB is refused', () => {
 test('any text is refused with a message, or gives records that are read again as they are', async () => {
   const line = fc.oneof(
     fc.constantFrom(...REPLACED, ...KEPT),
-    fc.constantFrom(...Object.keys(EXPORTS).flatMap((one) => readFileSync(exportOf(one), 'utf8').split('\n'))),
+    fc.constantFrom(
+      ...Object.keys(EXPORTS).flatMap((provider) => readFileSync(exportOf(provider), 'utf8').split('\n')),
+    ),
     fc.string().map((text) => `x TXT ${text}`),
     fc.string(),
   )

@@ -2,10 +2,10 @@ import { readFileSync, statSync } from 'node:fs'
 import { isIPv4, isIPv6 } from 'node:net'
 import { formatRr, Rtype, settleRrsets } from '@windrose/dns'
 import { type ExportedRecord, findProviderService, readExport } from '@windrose/importers'
-import { decodeKeepingOctets, reasonOf } from '@windrose/system'
+import { decodeKeepingOctets, describeFileError } from '@windrose/system'
 import { CommandFailure } from '@windrose/terminal'
 import { formatCount, formatFirst } from '@windrose/text'
-import { findDoubts, isAddress, isAlias, isInZone, ownerOf, type Refusal, targetOf } from './doubt-records.ts'
+import { findDoubts, isAddress, isAlias, isInZone, type LineRefusal, ownerHost, targetOf } from './doubt-records.ts'
 import { FormerAnswers, isWwwTheApex } from './former-answers.ts'
 import { formatData, keepAddresses } from './keep-addresses.ts'
 
@@ -43,7 +43,7 @@ export function readZoneFile(file: string): string {
       throw new Error(`it has more than ${MEGABYTES_MAX} MiB, so add its records to the new zone file yourself`)
     return decodeKeepingOctets(readFileSync(file))
   } catch (error) {
-    throw new CommandFailure(`cannot use the zone file ${file}: ${reasonOf(error)}`)
+    throw new CommandFailure(`cannot use the zone file ${file}: ${describeFileError(error)}`)
   }
 }
 
@@ -62,12 +62,14 @@ export function takeZoneFile(
     })),
   )
   if (read.length === 0) refuse(file, [{ line: 1, what: 'it has no records' }])
-  const stray = read.find((one) => !isInZone(ownerOf(one), zone) || (one.rtype === Rtype.SOA && ownerOf(one) !== zone))
+  const stray = read.find(
+    (record) => !isInZone(ownerHost(record), zone) || (record.rtype === Rtype.SOA && ownerHost(record) !== zone),
+  )
   if (stray !== undefined) {
-    const what = `${ownerOf(stray)} ${stray.rtype === Rtype.SOA ? 'has the SOA record, but is not' : 'is not in'} the zone ${zone}`
+    const what = `${ownerHost(stray)} ${stray.rtype === Rtype.SOA ? 'has the SOA record, but is not' : 'is not in'} the zone ${zone}`
     refuse(file, [{ line: stray.position.line, what }])
   }
-  const crowded = new Set([zone, ...read.filter(({ rtype }) => rtype !== Rtype.CNAME).map(ownerOf)])
+  const crowded = new Set([zone, ...read.filter(({ rtype }) => rtype !== Rtype.CNAME).map(ownerHost)])
   const records = read.map((record) => asServed(record, zone, crowded))
   const former = new FormerAnswers(zone, records)
   const hasApex = asked.includes(`www.${zone}`) && isWwwTheApex(former, zone)
@@ -75,10 +77,10 @@ export function takeZoneFile(
 
   const hosts = [...steered, ...nameServers]
   const isReplaced = (record: ExportedRecord): boolean => {
-    if (isAddress(record) || record.remarks.standsFor === 'https alias') return hosts.includes(ownerOf(record))
+    if (isAddress(record) || record.remarks.standsFor === 'https alias') return hosts.includes(ownerHost(record))
     // A challenge that was left behind would keep the name from getting a certificate.
-    if (record.rtype === Rtype.TXT) return steered.some((host) => ownerOf(record) === `_acme-challenge.${host}`)
-    return record.rtype === Rtype.SOA || (record.rtype === Rtype.NS && ownerOf(record) === zone)
+    if (record.rtype === Rtype.TXT) return steered.some((host) => ownerHost(record) === `_acme-challenge.${host}`)
+    return record.rtype === Rtype.SOA || (record.rtype === Rtype.NS && ownerHost(record) === zone)
   }
   const unsigned = records.filter(({ rtype }) => !SIGNER_TYPES.includes(rtype))
   const staying = unsigned.filter((record) => !isReplaced(record))
@@ -88,10 +90,10 @@ export function takeZoneFile(
 
   // RFC 2181 section 10.3 and RFC 2782 forbid a CNAME at these targets.
   const targets = taken
-    .filter(({ rtype }) => [Rtype.MX, Rtype.NS, Rtype.SRV].some((one) => one === rtype))
+    .filter(({ rtype }) => [Rtype.MX, Rtype.NS, Rtype.SRV].some((type) => type === rtype))
     .map(targetOf)
-  const occupied = new Set([zone, ...targets, ...taken.filter((record) => !isAlias(record)).map(ownerOf)])
-  const mayBeCname = (record: ExportedRecord): boolean => !occupied.has(ownerOf(record))
+  const occupied = new Set([zone, ...targets, ...taken.filter((record) => !isAlias(record)).map(ownerHost)])
+  const mayBeCname = (record: ExportedRecord): boolean => !occupied.has(ownerHost(record))
   const flattened = taken.filter((record) => isAlias(record) && !mayBeCname(record))
   const plain = taken.flatMap((record) => {
     const marked = { ...record, isAdded: !unchanged.has(record) }
@@ -115,7 +117,7 @@ export function takeZoneFile(
       .map((record) => (record.remarks.standsFor ? record.remarks.written : formatRr(record))),
     added: added.map(formatRr),
     reasons,
-    aliases: new Map(flattened.map((record) => [ownerOf(record), targetOf(record)!])),
+    aliases: new Map(flattened.map((record) => [ownerHost(record), targetOf(record)!])),
     recordWarnings: [
       ...pinnedNames.map((host) => warnOfPinned(host, zone)),
       ...settled.problems.map(({ position, message }) => `${file}:${position.line}: ${message}`),
@@ -136,7 +138,7 @@ export function takeZoneFile(
 }
 
 /** Throws a CommandFailure if there are any. */
-function refuse(file: string, refusals: readonly Refusal[]): void {
+function refuse(file: string, refusals: readonly LineRefusal[]): void {
   if (refusals.length === 0) return
   const lines = [...new Set(refusals.map(({ line, what }) => `${file}:${line}: ${what}`))]
   const more = lines.length > SHOWN_MAX ? [`and ${lines.length - SHOWN_MAX} more`] : []
@@ -150,7 +152,7 @@ const ALIAS_TTL_MAX = 300
 
 /** Cloudflare accepts a CNAME record at the apex, and a proxied one beside other records. It answers with addresses then. */
 function asServed(record: ExportedRecord, zone: string, crowded: ReadonlySet<string>): ExportedRecord {
-  const isFlattened = ownerOf(record) === zone || (record.remarks.isProxied && crowded.has(ownerOf(record)))
+  const isFlattened = ownerHost(record) === zone || (record.remarks.isProxied && crowded.has(ownerHost(record)))
   if (record.rtype !== Rtype.CNAME || !isFlattened) return record
   return { ...record, rtype: Rtype.PTR, remarks: { ...record.remarks, standsFor: 'alias' } }
 }
@@ -178,7 +180,7 @@ function warnOfLostFamilies(former: FormerAnswers, steered: readonly string[], a
 
 /** Names all that was behind Cloudflare's proxy, also the steered names. */
 function warnOfProxy(records: readonly ExportedRecord[]): string[] {
-  const hosts = new Set(records.filter(({ remarks }) => remarks.isProxied).map(ownerOf))
+  const hosts = new Set(records.filter(({ remarks }) => remarks.isProxied).map(ownerHost))
   if (hosts.size === 0) return []
   const names = formatFirst([...hosts], SHOWN_MAX)
   return [`requests for ${names} no longer pass Cloudflare's proxy, so the addresses behind it become public`]
@@ -189,7 +191,7 @@ function warnOfProviderServices(records: readonly ExportedRecord[]): string[] {
   const byService = Map.groupBy(records, (record) => findProviderService(formatData(record)))
   return [...byService].flatMap(([service, group]) => {
     if (service === undefined) return []
-    return `${formatFirst([...new Set(group.map(ownerOf))], SHOWN_MAX)}: ${service.what}: ${service.hint}`
+    return `${formatFirst([...new Set(group.map(ownerHost))], SHOWN_MAX)}: ${service.what}: ${service.hint}`
   })
 }
 
@@ -200,7 +202,7 @@ function warnOfChanges(
   steered: readonly string[],
 ): string[] {
   const warn = (records: readonly ExportedRecord[], text: (names: string) => string): string[] =>
-    records.length === 0 ? [] : [text(formatFirst([...new Set(records.map(ownerOf))], SHOWN_MAX))]
+    records.length === 0 ? [] : [text(formatFirst([...new Set(records.map(ownerHost))], SHOWN_MAX))]
   const naming = (rtype: number, hosts: readonly string[]): ExportedRecord[] =>
     plain.filter((record) => record.rtype === rtype && hosts.includes(targetOf(record)!))
   // An alias of a steered name gets the service of that name.

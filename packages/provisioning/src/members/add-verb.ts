@@ -14,9 +14,9 @@ import { OWN_FILE, STEPS_FILE } from '../folder/layout.ts'
 import { readProgress, writeProgress } from '../folder/machine-progress.ts'
 import {
   agentAt,
+  type FleetMember,
   hashPassword,
   INIT_LIMITS,
-  type Member,
   machineOf,
   makeSecrets,
   refuseReserved,
@@ -24,13 +24,13 @@ import {
 } from '../folder/member.ts'
 import { agentFiles, serverFiles } from '../folder/new-folder.ts'
 import { invalid, readLabel, readServers, withPort } from '../folder/read-answers.ts'
-import { type Fleet, type FolderServer, membersOf, readChangeableFolder } from '../folder/read-folder.ts'
+import { type FleetFolder, type FolderServer, fleetMembers, readChangeableFolder } from '../folder/read-folder.ts'
 import { STORE_FILE } from '../folder/store-files.ts'
 import { writeNewFiles } from '../folder/write-new-files.ts'
 import { listSteps } from '../steps/list-steps.ts'
-import { report } from '../steps/report.ts'
-import { formatSteps, type Step, step } from '../steps/step.ts'
-import { NO_WORK } from '../steps/work.ts'
+import { NO_WORK } from '../steps/pending-work.ts'
+import { printVerbResult } from '../steps/report.ts'
+import { type FleetStep, formatSteps, step } from '../steps/step.ts'
 import { addToClusters } from './change-clusters.ts'
 
 interface AddInput {
@@ -69,7 +69,7 @@ export async function addMachine(input: AddInput): Promise<void> {
   const work = {
     ...NO_WORK,
     model: fleet.servers[0],
-    trusted: [{ change, machines: membersOf(fleet) }],
+    trusted: [{ change, machines: fleetMembers(fleet) }],
     bare: [member],
     moves: [changed.move],
   }
@@ -91,7 +91,7 @@ export async function addMachine(input: AddInput): Promise<void> {
   }
   derive(grown)
   const written = files.map(({ path }) => join(fleet.dir, path))
-  report(fleet, input.json, {
+  printVerbResult(fleet, input.json, {
     headline: `Wrote ${name}/`,
     written,
     changed: changed.files,
@@ -101,13 +101,13 @@ export async function addMachine(input: AddInput): Promise<void> {
 }
 
 /** `sin=203.0.113.53` or `ns7@sin=203.0.113.53`, and the same again for the other family. */
-function designServer(fleet: Fleet, texts: readonly string[], hasStore: boolean): FolderServer {
+function designServer(fleet: FleetFolder, texts: readonly string[], hasStore: boolean): FolderServer {
   const { dir, servers, isTrial } = fleet
   const given = readServers(texts.join())
   const { label, site } = given[0] ?? {}
   const addresses = given.map(({ address }) => address)
   const isOne =
-    given.every((one) => one.label === label && one.site === site) &&
+    given.every((server) => server.label === label && server.site === site) &&
     new Set(addresses.map(({ family }) => family)).size === given.length
   if (label === undefined || !isOne || (site === undefined && /^ns\d+$/.test(label)))
     throw invalid(
@@ -119,20 +119,20 @@ function designServer(fleet: Fleet, texts: readonly string[], hasStore: boolean)
   const numbers = readdirSync(dir).map((name) => Number(/^ns(\d{1,3})(\.removed|$)/.exec(name)?.[1] ?? 0))
   const name = site === undefined ? `ns${Math.max(...numbers) + 1}` : label
   refuseReserved(name)
-  for (const one of addresses) {
-    const owner = servers.find((other) => other.addresses.some(({ address }) => address === one.address))
+  for (const listener of addresses) {
+    const owner = servers.find((other) => other.addresses.some(({ address }) => address === listener.address))
     if (owner !== undefined)
-      throw new CommandFailure(`${owner.name} has the address ${one.address} already: give each server its own`)
-    const unfinished = findUnfinished(readAddressChanges(fleet), one.address)
+      throw new CommandFailure(`${owner.name} has the address ${listener.address} already: give each server its own`)
+    const unfinished = findUnfinished(readAddressChanges(fleet), listener.address)
     if (unfinished !== undefined) throw new CommandFailure(unfinished)
-    if (isLoopback(one) !== isTrial)
-      throw new CommandFailure(`${one.address} cannot join: either all servers have loopback addresses, or none`)
+    if (isLoopback(listener) !== isTrial)
+      throw new CommandFailure(`${listener.address} cannot join: either all servers have loopback addresses, or none`)
   }
   const server = { kind: 'server', name, vantage: site ?? label, addresses } as const
   return { ...server, store: hasStore ? storeUrl(server) : undefined }
 }
 
-function refuseSurplus(fleet: Fleet, member: Member): void {
+function refuseSurplus(fleet: FleetFolder, member: FleetMember): void {
   const name = machineOf(member)
   const kind = `${member.kind}s` as const
   if (fleet[kind].some((other) => machineOf(other) === name))
@@ -143,7 +143,7 @@ function refuseSurplus(fleet: Fleet, member: Member): void {
     throw new CommandFailure(`the fleet has ${INIT_LIMITS[kind]} ${kind}, which is the limit: remove one first`)
 }
 
-function nameLeftOut(member: Member, settings: readonly string[]): Step[] {
+function nameLeftOut(member: FleetMember, settings: readonly string[]): FleetStep[] {
   if (settings.length === 0) return []
   const name = machineOf(member)
   return [
@@ -155,11 +155,12 @@ function nameLeftOut(member: Member, settings: readonly string[]): Step[] {
 }
 
 /** The operator may have edited the addresses of the first server, and a new one does not inherit that. */
-function nameOtherAddresses({ dir, servers }: Fleet, { name, store, addresses }: FolderServer): Step[] {
+function nameOtherAddresses({ dir, servers }: FleetFolder, { name, store, addresses }: FolderServer): FleetStep[] {
   const model = fromInside(servers[0]!)
   const own = model.addresses.map(({ address, port }) => withPort(address, port))
   const listen = [parseSettings(join(dir, model.name, OWN_FILE)).listen ?? []].flat()
-  if (listen.every((text) => own.includes(text)) || addresses.some((one) => one.private !== undefined)) return []
+  if (listen.every((text) => own.includes(text)) || addresses.some((address) => address.private !== undefined))
+    return []
   return [
     step(
       `${model.name} listens on other addresses than its public ones, as behind NAT or with anycast. ${name} has only the addresses that you gave.\n` +

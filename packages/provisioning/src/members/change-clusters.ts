@@ -3,8 +3,8 @@ import { join, relative, resolve } from 'node:path'
 import { CommandFailure, ExitCode, print, printJson, printNote, readTextFile } from '@windrose/terminal'
 import { agentSteps, installStep, listChanged, writeDerived } from '../clusters/carry-out.ts'
 import {
-  type Cluster,
   type ClusterFleet,
+  type ClusterMember,
   formatClusters,
   readClusterFolder,
   VALUES_FILE,
@@ -15,20 +15,20 @@ import { readValues } from '../clusters/values-file.ts'
 import { AUTHORITY, readAuthority } from '../folder/authorities.ts'
 import { openPrivateAuthority } from '../folder/authority.ts'
 import { changeSettings } from '../folder/changes/change-settings.ts'
-import { addItem, scalar } from '../folder/edits/edit-yaml.ts'
-import { Edits, parseSettings } from '../folder/edits/edits.ts'
+import { addItem, yamlScalar } from '../folder/edits/edit-yaml.ts'
+import { FileEdits, parseSettings } from '../folder/edits/edits.ts'
 import { CLUSTERS_FILE, FLEET_FOLDER } from '../folder/layout.ts'
-import { agentAt, INIT_LIMITS, type Member, machineOf, makeSecrets, secretFiles } from '../folder/member.ts'
+import { agentAt, type FleetMember, INIT_LIMITS, machineOf, makeSecrets, secretFiles } from '../folder/member.ts'
 import { parentRecords } from '../folder/parent-records.ts'
 import { readLabel, readServers } from '../folder/read-answers.ts'
 import { asFolderServer } from '../folder/read-folder.ts'
 import { FLEET_FILE } from '../folder/revision/pulled-header.ts'
 import { type NewFile, writeNewFiles } from '../folder/write-new-files.ts'
 import { STORES_MAX } from '../init/design.ts'
+import { formatSite } from '../init/format-configuration.ts'
 import { clusterFiles, readClusters } from '../init/init-clusters.ts'
 import { placeSite } from '../init/place-site.ts'
-import { formatSite } from '../init/print-configuration.ts'
-import { formatSteps, type Step, step, stepBody } from '../steps/step.ts'
+import { type FleetStep, formatSteps, step, stepBody } from '../steps/step.ts'
 
 /* The verbs of `windrose fleet` in the folder of `init --kubernetes`. */
 
@@ -77,7 +77,7 @@ interface AddInput extends Input {
 /** `windrose fleet add`. */
 export async function addToClusters(input: AddInput): Promise<void> {
   const fleet = readClusterFolder(input.dir)
-  const edits = new Edits()
+  const edits = new FileEdits()
   const { dir } = fleet
   const { grown, files, cluster } =
     input.server === undefined
@@ -106,10 +106,10 @@ export async function addToClusters(input: AddInput): Promise<void> {
 interface Growth {
   readonly grown: ClusterFleet
   readonly files: readonly NewFile[]
-  readonly cluster?: Cluster
+  readonly cluster?: ClusterMember
 }
 
-function withAgent(fleet: ClusterFleet, vantage: string, edits: Edits): Growth {
+function withAgent(fleet: ClusterFleet, vantage: string, edits: FileEdits): Growth {
   const member = agentAt(vantage)
   refuseSurplus(fleet, machineOf(member), 'agents', fleet.agents.length)
   changeSettings(settingsOf(fleet, edits), { member, isJoining: true }, membersOf(fleet))
@@ -117,7 +117,7 @@ function withAgent(fleet: ClusterFleet, vantage: string, edits: Edits): Growth {
 }
 
 /** The new cluster gets a site, a pool in each template, and name servers in the zone. */
-function withCluster(fleet: ClusterFleet, texts: readonly string[], wantsStore: boolean, edits: Edits): Growth {
+function withCluster(fleet: ClusterFleet, texts: readonly string[], wantsStore: boolean, edits: FileEdits): Growth {
   const { dir, clusters } = fleet
   const [site, second] = readClusters(texts)
   if (site === undefined || second !== undefined) throw new CommandFailure('add one cluster at a time', ExitCode.usage)
@@ -145,7 +145,7 @@ function withCluster(fleet: ClusterFleet, texts: readonly string[], wantsStore: 
   }
   for (const name of new Set(Object.values(zones ?? {}).flatMap((zone) => Object.values(zone?.templates ?? {})))) {
     if (!Object.hasOwn(services[name]?.pools ?? {}, site.name))
-      text = addItem(text, ['services', name, 'pools'], `${scalar(site.name)}: []`)
+      text = addItem(text, ['services', name, 'pools'], `${yamlScalar(site.name)}: []`)
   }
   edits.set(file, text)
   const first = join(dir, clusters[0]!.vantage, VALUES_FILE)
@@ -160,18 +160,18 @@ function refuseSurplus({ dir }: ClusterFleet, folder: string, kind: 'servers' | 
     throw new CommandFailure(`the fleet has ${count} ${kind === 'servers' ? 'clusters' : kind}, which is the limit`)
 }
 
-function settingsOf({ dir, zone }: ClusterFleet, files: Edits): Parameters<typeof changeSettings>[0] {
+function settingsOf({ dir, zone }: ClusterFleet, files: FileEdits): Parameters<typeof changeSettings>[0] {
   return { files, dir: join(dir, FLEET_FOLDER), zone }
 }
 
-function membersOf({ clusters, agents }: ClusterFleet): Member[] {
+function membersOf({ clusters, agents }: ClusterFleet): FleetMember[] {
   return [...clusters.map(asFolderServer), ...agents.map(agentAt)]
 }
 
 /** A new cluster comes last, when the stores of the others let it in. */
-function stepsFor({ clusters, agents }: ClusterFleet, changed: readonly string[], added?: Cluster): Step[] {
+function stepsFor({ clusters, agents }: ClusterFleet, changed: readonly string[], added?: ClusterMember): FleetStep[] {
   const hasChanged = (folder: string): boolean => changed.some((path) => path.startsWith(`${folder}/`))
-  const due = clusters.filter((one) => one === added || hasChanged(one.vantage))
+  const due = clusters.filter((cluster) => cluster === added || hasChanged(cluster.vantage))
   return [
     ...(due.length === 0 ? [] : [installStep(due)]),
     ...agentSteps(agents.filter((vantage) => hasChanged(machineOf(agentAt(vantage))))),
@@ -183,7 +183,7 @@ function report(
   headline: string,
   { warnings }: DerivedFiles,
   paths: readonly string[],
-  steps: readonly Step[],
+  steps: readonly FleetStep[],
 ): void {
   const changed = paths.flatMap((path) => (path.endsWith('/sync.json') ? [] : join(dir, path)))
   if (json) {

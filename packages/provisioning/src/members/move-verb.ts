@@ -1,40 +1,40 @@
 import { existsSync, readFileSync, statSync } from 'node:fs'
 import { join } from 'node:path'
-import { formatAddress, isLoopback, isWildcard, readAddress } from '@windrose/ip'
+import { formatAddress, isLoopback, isUnspecifiedAddress, readAddress } from '@windrose/ip'
 import { CommandFailure } from '@windrose/terminal'
 import { formatFirst, formatList } from '@windrose/text'
 import {
   type AddressChange,
-  addressesFor,
   findUnfinished,
   readAddressChanges,
+  replacementsFor,
   WITH_ADDRESSES,
 } from '../folder/address-change.ts'
-import { AUTHORITY, isOurs, readAuthority, readCertificates } from '../folder/authorities.ts'
+import { AUTHORITY, isOwnAuthority, readAuthority, readCertificates } from '../folder/authorities.ts'
 import { derive } from '../folder/derived/derive.ts'
 import { listSettings, listShared, sharedFolderIn } from '../folder/derived/sources.ts'
-import { Edits, parseSettings, readToEdit } from '../folder/edits/edits.ts'
-import { combine, type NewAddresses, replaceAddresses } from '../folder/edits/replace-addresses.ts'
+import { FileEdits, parseSettings, readToEdit } from '../folder/edits/edits.ts'
+import { combineAddressChanges, type NewAddresses, replaceAddresses } from '../folder/edits/replace-addresses.ts'
 import { certificatePaths, FLEET_FOLDER, OWN_FILE, RECEIVERS_FILE, STEPS_FILE } from '../folder/layout.ts'
-import { sourceOf } from '../folder/machine-folder.ts'
+import { folderFileOf } from '../folder/machine-folder.ts'
 import { readProgress, writeProgress } from '../folder/machine-progress.ts'
 import { machineOf } from '../folder/member.ts'
 import { MEMBERS_FILE } from '../folder/members-file.ts'
 import { invalid, type ServerAddress, withPrivate } from '../folder/read-answers.ts'
 import {
   certifiedNames,
-  type Fleet,
+  type FleetFolder,
   type FolderMember,
   type FolderServer,
+  fleetMembers,
   formatRecord,
   isServer,
-  membersOf,
   readFolder,
 } from '../folder/read-folder.ts'
 import { FLEET_FILE } from '../folder/revision/pulled-header.ts'
 import { admitNewAddresses, changeGlue } from '../steps/moving-steps.ts'
-import { report } from '../steps/report.ts'
-import { type Step, step } from '../steps/step.ts'
+import { printVerbResult } from '../steps/report.ts'
+import { type FleetStep, step } from '../steps/step.ts'
 
 interface MoveInput {
   readonly dir: string
@@ -50,15 +50,18 @@ const MULTICAST = /^(22[4-9]\.|23\d\.|ff[\da-f]{2}:)/
 export async function moveMachine({ dir, machine, address: texts, json }: MoveInput): Promise<void> {
   const fleet = readFolder(dir)
   if (fleet.isTrial) throw new CommandFailure(`${dir} is a trial on this computer: make a new one with "windrose init"`)
-  const member = membersOf(fleet).find((one) => machineOf(one) === machine)
+  const member = fleetMembers(fleet).find((candidate) => machineOf(candidate) === machine)
   if (member === undefined)
     throw new CommandFailure(
-      `no machine ${JSON.stringify(machine.slice(0, 100))} in ${dir}: it has ${formatList(membersOf(fleet).map(machineOf))}`,
+      `no machine ${JSON.stringify(machine.slice(0, 100))} in ${dir}: it has ${formatList(fleetMembers(fleet).map(machineOf))}`,
     )
   const folder = join(dir, machine)
   const { moving, former } = readProgress(folder)
   const change = readChange(member, texts, moving?.outer ?? {})
-  const whole = { outer: combine(moving?.outer ?? {}, change.outer), inner: combine(moving?.inner ?? {}, change.inner) }
+  const whole = {
+    outer: combineAddressChanges(moving?.outer ?? {}, change.outer),
+    inner: combineAddressChanges(moving?.inner ?? {}, change.inner),
+  }
   refuseChain(whole)
   refuseTaken(fleet, member, change)
   const settings = listSettings(dir)
@@ -69,20 +72,20 @@ export async function moveMachine({ dir, machine, address: texts, json }: MoveIn
 
   refuseUsed(dir, settings, change, texts, moving?.outer)
 
-  const edits = new Edits()
-  const members = membersOf(fleet).map((one) => (one === member ? change.member : one))
+  const edits = new FileEdits()
+  const members = fleetMembers(fleet).map((candidate) => (candidate === member ? change.member : candidate))
   // No file need have the address of an agent.
   const unseen = new Map(isServer(member) ? Object.entries(change.outer) : [])
   for (const { address } of member.addresses ?? []) unseen.delete(address)
   const replaceIn = (file: string, reader?: FolderMember): void =>
     edits.change(file, (text) => {
       for (const [from, to] of unseen) if (replaceAddresses(text, { [from]: to }) !== text) unseen.delete(from)
-      return replaceAddresses(text, addressesFor([change], reader))
+      return replaceAddresses(text, replacementsFor([change], reader))
     })
-  for (const name of [...settings.map((one) => one.name), `${sharedFolderIn(dir)}/${RECEIVERS_FILE}`, STEPS_FILE])
+  for (const name of [...settings.map((file) => file.name), `${sharedFolderIn(dir)}/${RECEIVERS_FILE}`, STEPS_FILE])
     replaceIn(join(dir, name))
-  for (const one of members)
-    for (const path of WITH_ADDRESSES) replaceIn(sourceOf(join(dir, machineOf(one)), path), one)
+  for (const listed of members)
+    for (const path of WITH_ADDRESSES) replaceIn(folderFileOf(join(dir, machineOf(listed)), path), listed)
   if (unseen.size > 0)
     throw new CommandFailure(
       `no file in ${dir} has ${formatList([...unseen.keys()])}: check the former address; nothing has changed`,
@@ -96,7 +99,9 @@ export async function moveMachine({ dir, machine, address: texts, json }: MoveIn
   const left = given.filter(([from]) => !change.member.addresses?.some(({ address }) => address === from))
   writeProgress(folder, {
     moving: whole,
-    former: Object.fromEntries(Object.entries(combine(former, Object.fromEntries(left))).slice(-ADDRESSES_MAX)),
+    former: Object.fromEntries(
+      Object.entries(combineAddressChanges(former, Object.fromEntries(left))).slice(-ADDRESSES_MAX),
+    ),
   })
   edits.write()
   const moved = readFolder(dir)
@@ -108,7 +113,12 @@ export async function moveMachine({ dir, machine, address: texts, json }: MoveIn
     ...changeGlue(moved, [change]),
   ]
   const pairs = given.map(([from, to]) => `from ${from} to ${to}`)
-  report(fleet, json, { headline: `Moved ${machine} ${formatList(pairs)}`, written: [], changed: edits.files, steps })
+  printVerbResult(fleet, json, {
+    headline: `Moved ${machine} ${formatList(pairs)}`,
+    written: [],
+    changed: edits.files,
+    steps,
+  })
 }
 
 /** Reads `NEW`, `PUBLIC/PRIVATE` and `OLD=NEW`. The member of the result has the new addresses. `pending` is its unfinished move. */
@@ -121,11 +131,11 @@ function readChange(member: FolderMember, texts: readonly string[], pending: New
   for (const text of texts) {
     const [, left, right = '', behind] = /^(?:([^=]*)=)?([^/]*)(?:\/(.*))?$/s.exec(text)!
     const to = readOne(right, text)
-    const isOfFamily = (one: string): boolean => one.includes(':') === to.includes(':')
+    const isOfFamily = (address: string): boolean => address.includes(':') === to.includes(':')
     const named = left === undefined ? undefined : readOne(left, text)
     const from =
       named === undefined
-        ? member.addresses?.find((one) => isOfFamily(one.address))?.address
+        ? member.addresses?.find((listener) => isOfFamily(listener.address))?.address
         : (pending[named] ?? named)
     if (from === undefined)
       throw invalid(
@@ -145,42 +155,49 @@ function readChange(member: FolderMember, texts: readonly string[], pending: New
     moved.set(own, next)
     inner[own.private ?? from] = next.private ?? to
   }
-  const change = { outer: combine({}, outer), inner: combine({}, inner) }
+  const change = { outer: combineAddressChanges({}, outer), inner: combineAddressChanges({}, inner) }
   if (Object.keys({ ...change.outer, ...change.inner }).length === 0)
     throw new CommandFailure(`${name} has this address in the folder already. Run "windrose fleet sync"`)
   if (!isServer(member)) return { member, ...change }
-  return { member: { ...member, addresses: member.addresses.map((one) => moved.get(one) ?? one) }, ...change }
+  return {
+    member: { ...member, addresses: member.addresses.map((listener) => moved.get(listener) ?? listener) },
+    ...change,
+  }
 }
 
 function readOne(word: string, text: string): string {
   const read = readAddress(word)
   const address = read && formatAddress(read)
-  if (address === undefined || isWildcard(address) || isLoopback({ address }) || MULTICAST.test(address))
+  if (address === undefined || isUnspecifiedAddress(address) || isLoopback({ address }) || MULTICAST.test(address))
     throw invalid('address', text, "expected the machine's IP address without a port, such as 192.0.2.54")
   return address
 }
 
 /** Replacing addresses twice must change nothing more, in the shared files and in the machine's own. */
 function refuseChain({ outer, inner }: Omit<AddressChange, 'member'>): void {
-  const [chained] = [outer, { ...outer, ...inner }].flatMap((all) => Object.values(all).filter((one) => one in all))
+  const [chained] = [outer, { ...outer, ...inner }].flatMap((all) =>
+    Object.values(all).filter((address) => address in all),
+  )
   if (chained !== undefined)
     throw new CommandFailure(
       `${chained} is both a former and a new address: move one address, and run "windrose fleet sync" before the next`,
     )
 }
 
-function refuseTaken(fleet: Fleet, member: FolderMember, { outer }: AddressChange): void {
-  const unfinished = readAddressChanges(fleet).filter((one) => one.member !== member)
+function refuseTaken(fleet: FleetFolder, member: FolderMember, { outer }: AddressChange): void {
+  const unfinished = readAddressChanges(fleet).filter((change) => change.member !== member)
   // Machines behind different NATs may have the same private address, so it cannot be replaced everywhere.
   for (const { name, addresses } of fleet.servers) {
-    const own = addresses.find((one) => one.private !== undefined && one.private in outer)
+    const own = addresses.find((listener) => listener.private !== undefined && listener.private in outer)
     if (own !== undefined)
       throw new CommandFailure(
         `${own.private} is the private address of ${name}: to change it, run "windrose fleet move ${name} ${own.address}/NEW"`,
       )
   }
   for (const address of Object.entries(outer).flat()) {
-    const owner = fleet.servers.find((one) => one !== member && one.addresses.some((own) => own.address === address))
+    const owner = fleet.servers.find(
+      (server) => server !== member && server.addresses.some((own) => own.address === address),
+    )
     const reason = owner
       ? `${address} is the address of ${owner.name}: give each machine its own`
       : findUnfinished(unfinished, address)
@@ -220,15 +237,20 @@ function refuseUsed(
 }
 
 /** Issues the certificates of a server again, with all their other names. Returns what is left for the user. */
-async function certify(dir: string, before: FolderServer, change: AddressChange, edits: Edits): Promise<Step[]> {
+async function certify(
+  dir: string,
+  before: FolderServer,
+  change: AddressChange,
+  edits: FileEdits,
+): Promise<FleetStep[]> {
   const folder = join(dir, before.name)
   const listOf = ({ addresses = [] }: FolderMember): string[] =>
-    addresses.flatMap((one) => [one.address, one.private ?? []].flat())
+    addresses.flatMap((listener) => [listener.address, listener.private ?? []].flat())
   const former = listOf(before)
   const present = listOf(change.member)
   if (former.join() === present.join()) return []
   const settings = parseSettings(join(folder, OWN_FILE))
-  const authorities = readCertificates(join(dir, AUTHORITY.cert)).filter(isOurs)
+  const authorities = readCertificates(join(dir, AUTHORITY.cert)).filter(isOwnAuthority)
   const left: string[] = []
   for (const use of ['store', 'api'] as const) {
     const [certFile, keyFile] = certificatePaths(settings, use).map((path) => join(folder, path))
@@ -239,7 +261,7 @@ async function certify(dir: string, before: FolderServer, change: AddressChange,
       continue
     }
     const { hosts, addresses } = certifiedNames(old)
-    const kept = addresses.filter((one) => !former.includes(one) && !present.includes(one))
+    const kept = addresses.filter((address) => !former.includes(address) && !present.includes(address))
     const { cert, key } = await (await readAuthority(dir)).issue(hosts, [...present, ...kept])
     edits.set(certFile!, cert)
     edits.addSecret(keyFile!, key, certFile!)
@@ -252,7 +274,7 @@ async function certify(dir: string, before: FolderServer, change: AddressChange,
 }
 
 /** The formats of these files are not ours, and some are secrets or programs. */
-function nameOtherFiles(dir: string, { outer }: { readonly outer: NewAddresses }): Step[] {
+function nameOtherFiles(dir: string, { outer }: { readonly outer: NewAddresses }): FleetStep[] {
   const naming = listShared(dir).filter(({ name }) => {
     const file = join(dir, name)
     const text = existsSync(file) && statSync(file).size <= 2 ** 20 ? readFileSync(file, 'latin1') : ''

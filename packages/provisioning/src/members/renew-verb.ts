@@ -3,9 +3,9 @@ import { join } from 'node:path'
 import { replaceFileSync } from '@windrose/system'
 import { CommandFailure } from '@windrose/terminal'
 import { isClusterFolder } from '../clusters/cluster-folder.ts'
-import { AUTHORITY, beginRenewal, isOurs, isRenewing, readCertificates } from '../folder/authorities.ts'
+import { AUTHORITY, beginRenewal, isOwnAuthority, isRenewing, readCertificates } from '../folder/authorities.ts'
 import { readFolder } from '../folder/read-folder.ts'
-import { report } from '../steps/report.ts'
+import { printVerbResult } from '../steps/report.ts'
 import { RENEWAL_STEPS } from '../steps/upkeep-steps.ts'
 import { renewClusters, syncClusters } from './change-clusters.ts'
 
@@ -27,7 +27,7 @@ export async function renew({ dir, json, finish }: RenewInput): Promise<void> {
   if (isRenewing(dir) && existsSync(key))
     throw new CommandFailure('a renewal has begun already: "windrose fleet sync" goes on with it')
   const trusted = readCertificates(cert)
-  if (!trusted.some(isOurs))
+  if (!trusted.some(isOwnAuthority))
     throw new CommandFailure(
       `${cert} has no authority that windrose has made: restore it, or renew the certificates with your own authority`,
     )
@@ -40,5 +40,5 @@ export async function renew({ dir, json, finish }: RenewInput): Promise<void> {
   if (fleet === undefined) return renewClusters({ dir, json }, files, write)
   write()
   const done = { written: [join(dir, AUTHORITY.retiring)], changed: [cert, key], steps: RENEWAL_STEPS }
-  report(fleet, json, { headline: 'Made a new certificate authority', ...done })
+  printVerbResult(fleet, json, { headline: 'Made a new certificate authority', ...done })
 }

@@ -3,10 +3,10 @@ import { join } from 'node:path'
 import { changeUser } from '@windrose/store'
 import { readPublicKey, readWriterKey, realDisk } from '@windrose/system'
 import { CommandFailure, ExitCode, print, readTextFile } from '@windrose/terminal'
-import { type Change, changeMachine, findUser } from '../folder/changes/change-machine.ts'
-import { Edits } from '../folder/edits/edits.ts'
+import { changeMachine, findRedisUser, type MemberChange } from '../folder/changes/change-machine.ts'
+import { FileEdits } from '../folder/edits/edits.ts'
 import { KEY_FILE } from '../folder/layout.ts'
-import { machineOf, userOf } from '../folder/member.ts'
+import { machineOf, machineUserOf } from '../folder/member.ts'
 import { invalid, readLabel, withPort } from '../folder/read-answers.ts'
 import { readCertificate } from '../folder/read-folder.ts'
 import { changeRemoved } from '../folder/removed-keys.ts'
@@ -37,17 +37,17 @@ export function distrust(input: DistrustInput): Promise<void> {
   return changeThisMachine(input, undefined)
 }
 
-async function changeThisMachine({ dir, store, ...input }: DistrustInput, joins: Change['joins']): Promise<void> {
+async function changeThisMachine({ dir, store, ...input }: DistrustInput, joins: MemberChange['joins']): Promise<void> {
   const member = readWriterKey(input.member)
   if (member === undefined) throw invalid('member', input.member, 'expected server:VANTAGE/NAME or agent:VANTAGE/agent')
-  const user = userOf(readLabel('machine', machineOf(member)))
+  const user = machineUserOf(readLabel('machine', machineOf(member)))
   if (store !== undefined && !/^rediss:\/\/(\[[\da-f:.]+\]|[\d.]+):\d+$/.test(store))
     throw invalid('store', store, 'expected rediss://ADDRESS:PORT')
   if (!existsSync(join(dir, KEY_FILE)))
     throw new CommandFailure(
       `cannot find ${join(dir, KEY_FILE)}: run this as root on a server or agent, or name its folder with --dir`,
     )
-  const edits = new Edits()
+  const edits = new FileEdits()
   changeRemoved(edits, dir, { member, joins })
   changeMachine(edits, dir, { member, joins, store })
   edits.write()
@@ -72,7 +72,7 @@ async function changeRunningStore(dir: string, user: string): Promise<void> {
     // Behind NAT, the certificate does not have the address that the store listens on.
     serverName: readCertificate(join(dir, 'redis/windrose.crt'))?.hosts[0],
   }
-  const rules = findUser(text, user)
+  const rules = findRedisUser(text, user)
   try {
     await changeUser(realDisk, access, user, rules)
   } catch (error) {

@@ -6,32 +6,32 @@ import { findAddresses } from '../folder/edits/edit-zone.ts'
 import { parseSettings } from '../folder/edits/edits.ts'
 import { KEY_FILE, OWN_FILE, SHARED_FOLDER } from '../folder/layout.ts'
 import { AGENT_PATH } from '../folder/machine-folder.ts'
-import { agentAt, INIT_LIMITS, type Member, machineOf, refuseReserved } from '../folder/member.ts'
+import { agentAt, type FleetMember, INIT_LIMITS, machineOf, refuseReserved } from '../folder/member.ts'
 import { invalid, readLabel } from '../folder/read-answers.ts'
 import { identitiesOf } from '../folder/removed-keys.ts'
 import { FLEET_FILE } from '../folder/revision/pulled-header.ts'
 import { ADMINISTRATOR_FILE } from '../folder/store-files.ts'
+import { inspectMachine, type MachineState, sideBySide } from '../remote/inspect-machine.ts'
 import type { Logins } from '../remote/logins.ts'
-import { look, type Sight, sideBySide } from '../remote/look.ts'
-import { type Files, fetchInstalled } from '../remote/transfer.ts'
+import { type CarriedFiles, fetchInstalled } from '../remote/transfer.ts'
 import { fetchRevision, type Revision } from '../sync/revision.ts'
 
 /** The files and the state that were copied from the machines of a fleet. */
-export interface Gathered {
+export interface GatheredFleet {
   /** The first is the server that was named. */
-  readonly machines: readonly Copy[]
-  readonly lost: readonly Member[]
+  readonly machines: readonly MachineCopy[]
+  readonly lost: readonly FleetMember[]
   /** The agents that were set up by hand. They never had a folder. */
-  readonly leftOut: readonly Member[]
+  readonly leftOut: readonly FleetMember[]
   readonly revision: Revision
 }
 
 /** What was copied from one machine. */
-export interface Copy {
+export interface MachineCopy {
   readonly name: string
-  readonly sight: Sight
+  readonly state: MachineState
   /** All that its folder had. */
-  readonly files: Files
+  readonly files: CarriedFiles
 }
 
 /** Copies the files of all members into memory. Rejects with a CommandFailure if one is missing, or if they disagree. */
@@ -39,36 +39,38 @@ export async function gather(
   logins: Logins,
   hosts: readonly string[],
   lostNames: readonly string[],
-): Promise<Gathered> {
+): Promise<GatheredFleet> {
   const wrong = hosts.find((host) => !/^\w[\w.:@-]{0,300}$/.test(host) || lostNames.includes(host))
   if (wrong !== undefined) throw invalid('server', wrong, 'expected a running one, as [USER@]HOST')
   const named = await sideBySide(hosts, (host) => copy(logins, [host]))
-  const { name, sight } = named[0]!
-  if (sight.status === undefined) throw new CommandFailure(`no server runs on ${name}: name a running one first`)
-  const revision = await fetchRevision(sight.shell)
-  const listed = sight.keys
+  const { name, state } = named[0]!
+  if (state.status === undefined) throw new CommandFailure(`no server runs on ${name}: name a running one first`)
+  const revision = await fetchRevision(state.shell)
+  const listed = state.keys
     .keys()
     .map((writer) => readWriterKey(writer)!)
     .toArray()
-  const leftOut = listed.filter((one) => one.kind === 'agent' && writerKey(one) !== writerKey(agentAt(one.vantage)))
-  const members = listed.filter((one) => !leftOut.includes(one))
+  const leftOut = listed.filter(
+    (member) => member.kind === 'agent' && writerKey(member) !== writerKey(agentAt(member.vantage)),
+  )
+  const members = listed.filter((member) => !leftOut.includes(member))
   if (members.length > INIT_LIMITS.servers + INIT_LIMITS.agents)
     throw new CommandFailure(`a folder holds at most ${INIT_LIMITS.servers} servers and ${INIT_LIMITS.agents} agents`)
-  const open = members.filter((one) => !named.some((copied) => copied.name === machineOf(one)))
-  const stray = lostNames.find((lost) => !open.some((one) => machineOf(one) === lost))
+  const open = members.filter((member) => !named.some((copied) => copied.name === machineOf(member)))
+  const stray = lostNames.find((lost) => !open.some((member) => machineOf(member) === lost))
   if (stray !== undefined)
     throw invalid('lost machine', stray, `${name} lists ${formatList(open.map(machineOf)) || 'no other'}`)
-  const lost = open.filter((one) => lostNames.includes(checkName(machineOf(one))))
+  const lost = open.filter((member) => lostNames.includes(checkName(machineOf(member))))
   const others = await sideBySide(
-    open.filter((one) => !lost.includes(one)),
-    (one) => copyMember(logins, one, revision),
+    open.filter((member) => !lost.includes(member)),
+    (member) => copyMember(logins, member, revision),
   )
-  const machines = [...new Map([...named, ...others].map((one) => [one.name, one])).values()]
+  const machines = [...new Map([...named, ...others].map((copy) => [copy.name, copy])).values()]
   refuseDisagreement(machines, lost)
   return { machines, lost, leftOut, revision }
 }
 
-async function copyMember(logins: Logins, member: Member, revision: Revision): Promise<Copy> {
+async function copyMember(logins: Logins, member: FleetMember, revision: Revision): Promise<MachineCopy> {
   const name = machineOf(member)
   const copied = await copy(logins, [name, ...(findHost(revision, member)?.addresses ?? [])]).catch(
     (error: unknown) => {
@@ -80,16 +82,20 @@ async function copyMember(logins: Logins, member: Member, revision: Revision): P
   return copied
 }
 
-async function copy(logins: Logins, hosts: readonly string[]): Promise<Copy> {
-  const sight = await look(await logins.open(hosts), [ADMINISTRATOR_FILE, 'redis/windrose.crt', 'redis/windrose.key'])
-  if (sight.identity === undefined) throw new CommandFailure(`${hosts[0]} is not set up as a server or an agent`)
-  const files = new Map([...(await fetchInstalled(sight.shell)), ...sight.files])
+async function copy(logins: Logins, hosts: readonly string[]): Promise<MachineCopy> {
+  const state = await inspectMachine(await logins.open(hosts), [
+    ADMINISTRATOR_FILE,
+    'redis/windrose.crt',
+    'redis/windrose.key',
+  ])
+  if (state.identity === undefined) throw new CommandFailure(`${hosts[0]} is not set up as a server or an agent`)
+  const files = new Map([...(await fetchInstalled(state.shell)), ...state.files])
   // The package has put the example of the other role there.
-  for (const path of sight.settings.health?.name === undefined
+  for (const path of state.settings.health?.name === undefined
     ? [OWN_FILE, 'windrose/gslb.example.zone']
     : [AGENT_PATH])
     files.delete(path)
-  return { name: checkName(sight.identity), sight, files }
+  return { name: checkName(state.identity), state, files }
 }
 
 /** A name from a machine becomes that of a folder, and a word for ssh. */
@@ -104,7 +110,7 @@ function checkName(name: string): string {
 /** Where the zone files have a server's addresses. */
 export function findHost(
   { texts }: Revision,
-  { kind, name }: Pick<Member, 'kind' | 'name'>,
+  { kind, name }: Pick<FleetMember, 'kind' | 'name'>,
 ): { readonly zone: string; readonly addresses: readonly string[] } | undefined {
   for (const { apex, path = '' } of kind === 'server'
     ? listZoneFiles(parseSettings(FLEET_FILE, texts.get(FLEET_FILE)!), '.')
@@ -116,14 +122,17 @@ export function findHost(
 }
 
 /** Only a person can tell a machine that has missed a change from one that somebody has tampered with. */
-export function refuseDisagreement(machines: readonly Pick<Copy, 'name' | 'sight'>[], lost: readonly Member[]): void {
-  const writers = new Set(machines.flatMap(({ sight }) => [...sight.keys.keys()]))
+export function refuseDisagreement(
+  machines: readonly Pick<MachineCopy, 'name' | 'state'>[],
+  lost: readonly FleetMember[],
+): void {
+  const writers = new Set(machines.flatMap(({ state }) => [...state.keys.keys()]))
   const lines = [...writers]
-    .filter((writer) => !lost.some((one) => writerKey(one) === writer))
+    .filter((writer) => !lost.some((member) => writerKey(member) === writer))
     .flatMap((writer) => {
-      const keysOn = ({ sight }: Pick<Copy, 'sight'>): string =>
-        identitiesOf(readWriterKey(writer)!, sight.keys)
-          .map((one) => one.slice(writer.length + 1))
+      const keysOn = ({ state }: Pick<MachineCopy, 'state'>): string =>
+        identitiesOf(readWriterKey(writer)!, state.keys)
+          .map((identity) => identity.slice(writer.length + 1))
           .sort()
           .join(' ')
       const views = [...Map.groupBy(machines, keysOn)]

@@ -27,6 +27,8 @@ test.each([
 
 test('any other octets are no archive', async () => {
   await fc.assert(
-    fc.property(fc.uint8Array(), (octets) => [octets, gzipSync(octets)].every((one) => asArchive(one) === undefined)),
+    fc.property(fc.uint8Array(), (octets) =>
+      [octets, gzipSync(octets)].every((bytes) => asArchive(bytes) === undefined),
+    ),
   )
 })

@@ -7,7 +7,7 @@ import { withSurroundings } from '@windrose/terminal'
 import { capture } from '../../../terminal/src/testing/capture.ts'
 import { offerPackage } from './debian-package.ts'
 import { withLogins } from './logins.ts'
-import { Mark, SshSession } from './ssh-session.ts'
+import { ReplyMark, SshSession } from './ssh-session.ts'
 
 const dir = mkdtempSync(join(tmpdir(), 'windrose-ssh-'))
 afterAll(() => rmSync(dir, { recursive: true }))
@@ -140,7 +140,7 @@ test.each([
 
 test('a session whose machine stays silent ends at its limit', async () => {
   const { result } = await withMachine({ ssh: 'exec sleep 60' }, () =>
-    new SshSession([]).exchange('', new Mark(), 0.001),
+    new SshSession([]).exchange('', new ReplyMark(), 0.001),
   )
   expect([result.word, String(result.output)]).toEqual([undefined, expect.stringContaining('no reply within')])
 })

@@ -8,9 +8,9 @@ import {
   surroundings,
 } from '@windrose/terminal'
 import type { NewAddresses } from '../folder/edits/replace-addresses.ts'
-import { findRoutes, type Route } from './routes.ts'
+import { findRoutes, type SshRoute } from './routes.ts'
 import { Shell } from './shell.ts'
-import { lastLines, Mark, quote, type Reply, SSH_LIMITS, SshSession } from './ssh-session.ts'
+import { lastLines, quoteForShell, type Reply, ReplyMark, SSH_LIMITS, SshSession } from './ssh-session.ts'
 
 /** Runs `work` with connections that last until it ends. */
 export async function withLogins<T>(work: (logins: Logins) => Promise<T>): Promise<T> {
@@ -65,7 +65,7 @@ export class Logins {
   }
 
   /** Returns the reason if it fails. With `mayAsk`, ssh may put its own questions. */
-  async #logIn({ host, options }: Route, mayAsk: boolean): Promise<Shell | string> {
+  async #logIn({ host, options }: SshRoute, mayAsk: boolean): Promise<Shell | string> {
     const attempt = (destination: string): Promise<Shell | string> => {
       const connect = (): Promise<SshSession> => this.#connect(destination, options, mayAsk)
       return connect().then(
@@ -82,7 +82,7 @@ export class Logins {
 
   /** Resolves with a shell of root. Rejects with a CommandFailure. */
   async #connect(destination: string, options: readonly string[], mayAsk: boolean): Promise<SshSession> {
-    const mark = new Mark()
+    const mark = new ReplyMark()
     const start = async () => {
       const session = new SshSession([
         ...(mayAsk ? [] : ['-oBatchMode=yes']),
@@ -107,7 +107,7 @@ export class Logins {
 
   /** Resolves with the last reply of sudo, or with undefined if the user has no password. */
   async #givePassword(session: SshSession, destination: string): Promise<Reply | undefined> {
-    const mark = new Mark()
+    const mark = new ReplyMark()
     let sent = withSudo(`-S -p ${mark.text('password')}`, mark)
     for (let isFirst = true; this.#password !== ''; isFirst = false) {
       const reply = await session.exchange(sent, mark)
@@ -132,13 +132,13 @@ export class Logins {
 }
 
 /** Replies with `root`, or with `refused` after the reason. It is one line, because a shell that reads ahead must find no more. */
-function becomeRoot(mark: Mark): string {
+function becomeRoot(mark: ReplyMark): string {
   const ifSudo = `if sudo -n true 2>&1; then ${withSudo('-n', mark).trim()}; fi`
   return `if [ "$(id -u)" = 0 ]; then ${mark.say('root')}; else ${ifSudo}; ${mark.say('refused')}; fi\n`
 }
 
-function withSudo(options: string, mark: Mark): string {
-  return `exec sudo ${options} sh -c ${quote(`${mark.say('root')}; exec sh`)} 2>&1\n`
+function withSudo(options: string, mark: ReplyMark): string {
+  return `exec sudo ${options} sh -c ${quoteForShell(`${mark.say('root')}; exec sh`)} 2>&1\n`
 }
 
 const OPTIONS = [

@@ -1,5 +1,5 @@
 import { readFileSync, statSync } from 'node:fs'
-import { reasonOf } from '@windrose/system'
+import { describeFileError } from '@windrose/system'
 import { CommandFailure } from '@windrose/terminal'
 import { asArchive } from './archive.ts'
 import { asDebianPackage } from './debian-package.ts'
@@ -18,7 +18,7 @@ export function readPackage(file: string): Package {
     return read
   } catch (error) {
     throw new CommandFailure(
-      `cannot use ${file}: ${reasonOf(error)}. Name windrose's .deb file, or its linux .tar.gz file, with --package`,
+      `cannot use ${file}: ${describeFileError(error)}. Name windrose's .deb file, or its linux .tar.gz file, with --package`,
     )
   }
 }

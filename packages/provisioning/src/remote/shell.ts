@@ -1,5 +1,5 @@
 import { CommandFailure, ExitCode } from '@windrose/terminal'
-import { lastLines, Mark, quote, SSH_LIMITS, type SshSession } from './ssh-session.ts'
+import { lastLines, quoteForShell, ReplyMark, SSH_LIMITS, type SshSession } from './ssh-session.ts'
 
 /**
  * Runs scripts as root on one machine, one after the other. Other users of the machine can read a script in the list of processes, so
@@ -47,7 +47,7 @@ export class Shell {
 
   async #run(script: string, input: Uint8Array, minutes: number | undefined): Promise<Outputs> {
     if (!this.#session.isOpen) this.#session = await this.#logIn()
-    const mark = new Mark()
+    const mark = new ReplyMark()
     const exchange = async (sent: string | Uint8Array): Promise<{ word: string; output: Buffer }> => {
       const { word, output } = await this.#session.exchange(sent, mark, minutes)
       if (word === undefined)
@@ -73,10 +73,10 @@ interface Outputs {
  * One compound command, so the shell runs nothing of a text that was cut short. The lock lets a new run wait for the last step of one
  * that was killed. `cat` takes the input that a script leaves, which the shell would otherwise run.
  */
-function commandFor(script: string, inputOctets: number, mark: Mark): string {
+function commandFor(script: string, inputOctets: number, mark: ReplyMark): string {
   const start = 'cd /; umask 022; unset WINDROSE_API WINDROSE_TOKEN WINDROSE_TOKEN_FILE'
   // Any user who can read the lock's file could hold it.
-  const locked = `umask 077; flock -o -w 120 -E ${LOCKED} /run/windrose-sync.lock sh -ec ${quote(`${start}\n${script}`)}`
+  const locked = `umask 077; flock -o -w 120 -E ${LOCKED} /run/windrose-sync.lock sh -ec ${quoteForShell(`${start}\n${script}`)}`
   return `{ ${mark.say('ready')}
 errors=$(head -c ${inputOctets} | { ${locked} 2>&1 >&3 3>&-; code=$?; cat > /dev/null; exit $code; })
 ${mark.say('$?')}; printf %s "$errors"; ${mark.say('end')}; } 3>&1\n`

@@ -5,12 +5,12 @@ import { randomBytes } from 'node:crypto'
 export const SSH_LIMITS = { minutes: 30, megabytes: 512, lookMinutes: 3, loginMinutes: 1 } as const
 
 /** A word for sh. */
-export function quote(text: string): string {
+export function quoteForShell(text: string): string {
   return `'${text.replaceAll("'", "'\\''")}'`
 }
 
 /** Ends a reply of the remote shell, with one word. No output can contain it by chance, because each is new. */
-export class Mark {
+export class ReplyMark {
   readonly #prefix = randomBytes(16).toString('hex')
 
   text(word: string): string {
@@ -68,7 +68,7 @@ export class SshSession {
   }
 
   /** Sends something, and waits for the next mark. */
-  async exchange(sent: string | Uint8Array, mark: Mark, minutes: number = SSH_LIMITS.minutes): Promise<Reply> {
+  async exchange(sent: string | Uint8Array, mark: ReplyMark, minutes: number = SSH_LIMITS.minutes): Promise<Reply> {
     this.#child.stdin.write(sent)
     using _timer = setTimeout(() => this.close(`no reply within ${minutes} min`), minutes * 60_000)
     return await this.#readUntil(mark)
@@ -83,7 +83,7 @@ export class SshSession {
     this.#wake?.()
   }
 
-  async #readUntil(mark: Mark): Promise<Reply> {
+  async #readUntil(mark: ReplyMark): Promise<Reply> {
     const read: Buffer[] = []
     for (let [size, tail] = [0, '']; ;) {
       const chunk = this.#chunks.shift()

@@ -3,7 +3,7 @@ import fc from 'fast-check'
 import { packTar } from 'modern-tar'
 import { parse } from 'yaml'
 import { repeatEdits } from '../sync/files/inherited-files.ts'
-import { quote } from './ssh-session.ts'
+import { quoteForShell } from './ssh-session.ts'
 import { unpackFiles } from './transfer.ts'
 
 const entry = (name, more = {}) => ({ header: { name, size: 0, ...more }, body: '' })
@@ -12,7 +12,7 @@ test('a quoted name reaches a program as it is, also through two shells', async 
   const unit = fc.constantFrom(...'a \'"\\$`(){};*\n#-é')
   await fc.assert(
     fc.property(fc.array(fc.string({ unit }), { minLength: 20 }), (names) => {
-      const script = `sh -c ${quote(`printf '%s\\0' ${names.map(quote).join(' ')}`)}`
+      const script = `sh -c ${quoteForShell(`printf '%s\\0' ${names.map(quoteForShell).join(' ')}`)}`
       expect(String(execFileSync('sh', ['-c', script])).split('\0')).toEqual([...names, ''])
     }),
     { numRuns: 10 },

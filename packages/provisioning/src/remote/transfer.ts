@@ -3,7 +3,7 @@ import { gzipSync } from 'node:zlib'
 import { decodeText } from '@windrose/system'
 import { CommandFailure } from '@windrose/terminal'
 import { packTar, unpackTar } from 'modern-tar'
-import { digestOf, installable } from '../folder/file-content.ts'
+import { fileDigest, installable } from '../folder/file-content.ts'
 import { INSTALLED } from '../folder/layout.ts'
 import { FOLDER_LIMITS, type FolderFile } from '../folder/machine-folder.ts'
 import { SETUP_FOLDER } from '../folder/setup-record.ts'
@@ -18,7 +18,7 @@ export interface CarriedFile {
 }
 
 /** By their paths, which are those below /etc unless a function says otherwise. */
-export type Files = ReadonlyMap<string, CarriedFile>
+export type CarriedFiles = ReadonlyMap<string, CarriedFile>
 
 /** Wraps a text as a file to send. */
 export function fileOf(text: string): CarriedFile {
@@ -26,13 +26,13 @@ export function fileOf(text: string): CarriedFile {
 }
 
 /** Empty if there is no such file. */
-export function textIn(files: Files, path: string): string {
+export function textIn(files: CarriedFiles, path: string): string {
   return decodeText(files.get(path)?.content ?? new Uint8Array())
 }
 
 /** The hash of each file, by its path. */
-export function digestsOf(files: Files): Record<string, string> {
-  return Object.fromEntries(files.entries().map(([path, { content }]) => [path, digestOf(content)]))
+export function digestsOf(files: CarriedFiles): Record<string, string> {
+  return Object.fromEntries(files.entries().map(([path, { content }]) => [path, fileDigest(content)]))
 }
 
 /** Reads the files of a machine's folder into memory. */
@@ -46,17 +46,17 @@ export function loadFiles(files: readonly FolderFile[]): Map<string, CarriedFile
 }
 
 /** Those of these files that the machine has. */
-export function fetchFiles(shell: Shell, paths: readonly string[]): Promise<Files> {
+export function fetchFiles(shell: Shell, paths: readonly string[]): Promise<CarriedFiles> {
   return fetchArchive(shell, '--dereference', paths)
 }
 
 /** All files in /etc/windrose. The server may write to its folders, so a link must not make root read another file. */
-export function fetchInstalled(shell: Shell): Promise<Files> {
+export function fetchInstalled(shell: Shell): Promise<CarriedFiles> {
   return fetchArchive(shell, `--exclude=${SETUP_FOLDER}`, ['windrose/'])
 }
 
 /** Like `fetchFiles`, but without those that are links. */
-export function fetchPlain(shell: Shell, paths: readonly string[]): Promise<Files> {
+export function fetchPlain(shell: Shell, paths: readonly string[]): Promise<CarriedFiles> {
   return fetchArchive(shell, '', paths)
 }
 
@@ -71,13 +71,13 @@ export async function listHashes(shell: Shell): Promise<ReadonlyMap<string, stri
   return new Map(lines.map((line) => [line.slice(66), line.slice(0, 64)]))
 }
 
-async function fetchArchive(shell: Shell, option: string, paths: readonly string[]): Promise<Files> {
+async function fetchArchive(shell: Shell, option: string, paths: readonly string[]): Promise<CarriedFiles> {
   const tar = `tar -cf - -C /etc --ignore-failed-read --hard-dereference ${option} --null --files-from=-`
   return unpackFiles(await shell.read(tar, Buffer.from(paths.map((path) => `${path}\0`).join(''))), paths)
 }
 
 /** The plain files of an archive that are among `paths`, or below one that ends in a slash. Rejects with a CommandFailure. */
-export async function unpackFiles(archive: Uint8Array, paths: readonly string[]): Promise<Files> {
+export async function unpackFiles(archive: Uint8Array, paths: readonly string[]): Promise<CarriedFiles> {
   const entries = await unpackTar(archive, { strict: true }).catch(({ message }: Error) => {
     throw new CommandFailure(`its files have arrived damaged (${message}): run this again`)
   })
@@ -98,7 +98,7 @@ export async function unpackFiles(archive: Uint8Array, paths: readonly string[])
 }
 
 /** Runs a script that finds these files in `$dir`. Only root can enter that folder, and it is deleted however the script ends. */
-export async function changeWith(shell: Shell, files: Files, script: string): Promise<string> {
+export async function changeWith(shell: Shell, files: CarriedFiles, script: string): Promise<string> {
   const entries = [...files].map(([name, { content, isExecutable }]) => ({
     header: { name, size: content.length, mode: isExecutable ? 0o700 : 0o600 },
     body: content,

@@ -22,7 +22,7 @@ export async function refuseMisplaced({ dir, name }: MachineFolder): Promise<voi
     )
   }
   const read = [listen].flat().map((text) => readSocketAddress(String(text)))
-  const addresses = read.flatMap((one) => ('problem' in one ? [] : one.address))
+  const addresses = read.flatMap((listener) => ('problem' in listener ? [] : listener.address))
   // A server waits for an address that is missing, so it would start on the wrong machine too.
   if (addresses.length === 0 || (await Promise.all(addresses.map(hasAddress))).includes(true)) return
   throw new CommandFailure(

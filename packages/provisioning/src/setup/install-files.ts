@@ -6,7 +6,7 @@ import { AGENT_PATH } from '../folder/machine-folder.ts'
 import type { PlannedFile } from './plan-files.ts'
 
 /** The user and the group that own a file. */
-export interface Owner {
+export interface FileOwner {
   readonly uid: number
   readonly gid: number
 }
@@ -15,7 +15,7 @@ interface Installation {
   readonly etc: string
   /** The folder for copies of the files that are in conflict. */
   readonly backup: string
-  readonly ownerOf: (file: PlannedFile) => Owner
+  readonly ownerOf: (file: PlannedFile) => FileOwner
 }
 
 /** Installs all files or none, each readable only by its owner. Returns a function that brings the former files back. */
@@ -24,14 +24,14 @@ export function installFiles(files: readonly PlannedFile[], { etc, backup, owner
   const undo = (): void => {
     for (const step of undos.toReversed()) step()
   }
-  const makeFolder = (folder: string, { uid, gid }: Owner): void => {
+  const makeFolder = (folder: string, { uid, gid }: FileOwner): void => {
     if (existsSync(folder)) return
     makeFolder(dirname(folder), { uid, gid })
     mkdirSync(folder, { mode: 0o700 })
     undos.push(() => rmSync(folder, { recursive: true }))
     chownSync(folder, uid, gid)
   }
-  const write = (file: string, content: Uint8Array, access: Owner & { readonly mode: number }): void => {
+  const write = (file: string, content: Uint8Array, access: FileOwner & { readonly mode: number }): void => {
     makeFolder(dirname(file), access)
     const before = existsSync(file) ? { content: readFileSync(file), access: statSync(file) } : undefined
     replaceFileSync(file, content, access)
@@ -56,4 +56,4 @@ export function installFiles(files: readonly PlannedFile[], { etc, backup, owner
 }
 
 /** chown(2) leaves an id of -1 as it is. */
-const SELF: Owner = { uid: -1, gid: -1 }
+const SELF: FileOwner = { uid: -1, gid: -1 }

@@ -3,9 +3,9 @@ import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { hashOctets, installable } from '../folder/file-content.ts'
 import { FOLDER_LIMITS, readMachineFolder } from '../folder/machine-folder.ts'
-import { readRecord, writeRecord } from '../folder/setup-record.ts'
+import { readSetupRecord, writeSetupRecord } from '../folder/setup-record.ts'
 import { refuseMisplaced } from './check-server.ts'
-import { planFiles } from './plan-files.ts'
+import { planInstallation } from './plan-files.ts'
 
 let root: string
 beforeEach(() => {
@@ -29,7 +29,7 @@ const server = (name, fleet = 'a') => ({
 const AGENT = { 'windrose-agent': 'OPTIONS="--vantage sin"\n', 'windrose/fleet.key': 'key of sin' }
 const folder = () => readMachineFolder(join(root, 'folder'))
 const etc = () => join(root, 'etc')
-const plan = () => planFiles(folder(), { etc: etc(), example: join(root, 'example') }, readRecord(etc()))
+const plan = () => planInstallation(folder(), { etc: etc(), example: join(root, 'example') }, readSetupRecord(etc()))
 const actions = () =>
   Object.fromEntries(plan().flatMap(({ path, action }) => (action === 'same' ? [] : [[path, action]])))
 
@@ -38,7 +38,10 @@ function setUp(files) {
   write('folder', files)
   const planned = plan()
   write('etc', Object.fromEntries(planned.map(({ path, source }) => [path, readFileSync(source)])))
-  writeRecord(etc(), { digests: Object.fromEntries(planned.map(({ path, digest }) => [path, digest])), toRestart: [] })
+  writeSetupRecord(etc(), {
+    digests: Object.fromEntries(planned.map(({ path, digest }) => [path, digest])),
+    toRestart: [],
+  })
 }
 
 test('the files of a folder show its role, and a record that was copied into it is left out', () => {
@@ -158,7 +161,7 @@ test('a folder is refused for a broken link, a huge file, or too many files', ()
 
 test('a damaged record is named', () => {
   write('etc', { 'windrose/.setup/installed.json': '{}' })
-  expect(() => readRecord(etc())).toThrow(/installed.json .*: delete it/)
+  expect(() => readSetupRecord(etc())).toThrow(/installed.json .*: delete it/)
 })
 
 test('a server needs one of its addresses on the machine, and a state directory outside its folder', async () => {
@@ -192,7 +195,7 @@ test('a binary key keeps the octets that look like a line end', () => {
 
 test('an edit stays on a machine where 0.5.0 has recorded a file with CRLF', () => {
   setUp({ ...server('ns1'), 'windrose/tokens.yaml': 'one\r\n' })
-  writeRecord(etc(), { digests: { 'windrose/tokens.yaml': hashOctets(Buffer.from('one\r\n')) }, toRestart: [] })
+  writeSetupRecord(etc(), { digests: { 'windrose/tokens.yaml': hashOctets(Buffer.from('one\r\n')) }, toRestart: [] })
   write('etc', { 'windrose/tokens.yaml': 'two' })
   expect(actions()).toEqual({ 'windrose/tokens.yaml': 'keep' })
 })

@@ -3,14 +3,14 @@ import { basename, join } from 'node:path'
 import { isFormerExample, upgradeSetupDigest } from '@windrose/migrations'
 import { CommandFailure } from '@windrose/terminal'
 import { readAgentFile } from '../folder/agent-file.ts'
-import { parseSettings, storesOf } from '../folder/edits/edits.ts'
-import { digestOf } from '../folder/file-content.ts'
+import { parseSettings, storeUrlsOf } from '../folder/edits/edits.ts'
+import { fileDigest } from '../folder/file-content.ts'
 import { OWN_FILE } from '../folder/layout.ts'
 import { AGENT_PATH, type FolderFile, identityOf, type MachineFolder, Unit } from '../folder/machine-folder.ts'
 import type { SetupRecord } from '../folder/setup-record.ts'
 
 /** Where a machine has its files. */
-export interface Places {
+export interface SetupPaths {
   readonly etc: string
   /** The package copies these files to /etc/windrose when it is first installed. */
   readonly example: string
@@ -33,10 +33,14 @@ export interface PlannedFile extends FolderFile {
  * Compares each file of the folder with the one on the machine, and with the one that was installed last, as dpkg does with
  * configuration files. Throws a CommandFailure if the machine is another one.
  */
-export function planFiles(folder: MachineFolder, places: Places, record: SetupRecord | undefined): PlannedFile[] {
+export function planInstallation(
+  folder: MachineFolder,
+  places: SetupPaths,
+  record: SetupRecord | undefined,
+): PlannedFile[] {
   const planned = folder.files.map((file): PlannedFile => {
     const digest = readDigest(file.source)!
-    const copies = [file.source, join(places.etc, file.path)].filter(existsSync).map((one) => readFileSync(one))
+    const copies = [file.source, join(places.etc, file.path)].filter(existsSync).map((path) => readFileSync(path))
     const last = upgradeSetupDigest(record?.digests[file.path], copies)
     return { ...file, digest, action: chooseAction(file.path, digest, last, places) }
   })
@@ -49,7 +53,12 @@ export function planFiles(folder: MachineFolder, places: Places, record: SetupRe
   )
 }
 
-function chooseAction(path: string, digest: string, last: string | undefined, places: Places): PlannedFile['action'] {
+function chooseAction(
+  path: string,
+  digest: string,
+  last: string | undefined,
+  places: SetupPaths,
+): PlannedFile['action'] {
   const installed = readDigest(join(places.etc, path))
   if (installed === digest) return 'same'
   if (installed === undefined || isAsPackaged(path, places)) return 'install'
@@ -58,7 +67,7 @@ function chooseAction(path: string, digest: string, last: string | undefined, pl
   return installed === last && !path.endsWith('.key') ? 'install' : 'conflict'
 }
 
-function isAsPackaged(path: string, { etc, example }: Places): boolean {
+function isAsPackaged(path: string, { etc, example }: SetupPaths): boolean {
   if (path !== AGENT_PATH) {
     const digest = readDigest(join(etc, path))
     return digest === readDigest(join(example, basename(path))) || isFormerExample(digest)
@@ -68,7 +77,7 @@ function isAsPackaged(path: string, { etc, example }: Places): boolean {
 }
 
 /** What the machine is, if it is something else than the folder says. */
-function describeOther(folder: MachineFolder, planned: readonly PlannedFile[], places: Places): string | undefined {
+function describeOther(folder: MachineFolder, planned: readonly PlannedFile[], places: SetupPaths): string | undefined {
   const ownFile = join(places.etc, OWN_FILE)
   const { name, units } = folder
   const present = identityOf(ownFile, join(places.etc, AGENT_PATH))
@@ -91,10 +100,10 @@ function describeOther(folder: MachineFolder, planned: readonly PlannedFile[], p
 }
 
 function hasStores(ownFile: string): boolean {
-  return existsSync(ownFile) && storesOf(parseSettings(ownFile)).length > 0
+  return existsSync(ownFile) && storeUrlsOf(parseSettings(ownFile)).length > 0
 }
 
 /** Undefined if there is no such file. */
 function readDigest(file: string): string | undefined {
-  return existsSync(file) ? digestOf(readFileSync(file)) : undefined
+  return existsSync(file) ? fileDigest(readFileSync(file)) : undefined
 }

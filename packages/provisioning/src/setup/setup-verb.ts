@@ -1,16 +1,16 @@
 import { join } from 'node:path'
-import { reasonOf } from '@windrose/system'
+import { describeFileError } from '@windrose/system'
 import { CommandFailure, print, printNote, progress } from '@windrose/terminal'
 import { OWN_FILE } from '../folder/layout.ts'
 import { AGENT_PATH, type MachineFolder, readMachineFolder, Unit } from '../folder/machine-folder.ts'
 import { readCertificate } from '../folder/read-folder.ts'
-import { readRecord, SETUP_FOLDER, type SetupRecord, writeRecord } from '../folder/setup-record.ts'
+import { readSetupRecord, SETUP_FOLDER, type SetupRecord, writeSetupRecord } from '../folder/setup-record.ts'
 import { refuseInvalid, refuseMisplaced } from './check-server.ts'
-import { installFiles, type Owner } from './install-files.ts'
-import { type PlannedFile, planFiles } from './plan-files.ts'
+import { type FileOwner, installFiles } from './install-files.ts'
+import { type PlannedFile, planInstallation } from './plan-files.ts'
 import { findStoreNeed, OWN_UNIT, provideStore, type StoreNeed } from './store-program.ts'
 import { findUser, isActive, startUnit, systemctl } from './system-programs.ts'
-import { type AskStatus, listLost, lookAtAgent, lookAtServer, untilWorking } from './until-working.ts'
+import { type AskStatus, checkAgentCondition, checkServerCondition, listLost, untilWorking } from './until-working.ts'
 
 const ETC = '/etc'
 const EXAMPLE = '/usr/share/windrose/example'
@@ -50,14 +50,14 @@ export async function setup(
     const { path, syscall } = error as NodeJS.ErrnoException
     if (syscall === undefined) throw error
     throw new CommandFailure(
-      `cannot ${syscall} ${path ?? 'a file'}: ${reasonOf(error)}. Correct that, and run this again`,
+      `cannot ${syscall} ${path ?? 'a file'}: ${describeFileError(error)}. Correct that, and run this again`,
     )
   }
 }
 
 async function makePlan(folder: MachineFolder, mayReplace: boolean): Promise<Plan> {
-  const record = readRecord(ETC)
-  const files = planFiles(folder, { etc: ETC, example: EXAMPLE }, record)
+  const record = readSetupRecord(ETC)
+  const files = planInstallation(folder, { etc: ETC, example: EXAMPLE }, record)
   const conflicts = files.filter(({ action }) => action === 'conflict').map(({ path }) => `\n  ${join(ETC, path)}`)
   if (conflicts.length > 0 && !mayReplace) {
     throw new CommandFailure(
@@ -96,19 +96,21 @@ async function carryOut(plan: Plan, askStatus: AskStatus): Promise<void> {
     print(`installed ${nameOf(plan.storeNeed)}`)
   }
   // If this process is killed, the next run finds the files in place, and must still check them and restart.
-  writeRecord(ETC, { digests: record?.digests ?? {}, toRestart })
+  writeSetupRecord(ETC, { digests: record?.digests ?? {}, toRestart })
   await installAndStart(plan)
 
   // The package has started a name server with its example.
   if (isAgent) await systemctl('disable', '--now', Unit.server, GEO_TIMER)
   await systemctl('enable', ...folder.units)
-  writeRecord(ETC, { digests: Object.fromEntries(files.map(({ path, digest }) => [path, digest])), toRestart: [] })
+  writeSetupRecord(ETC, { digests: Object.fromEntries(files.map(({ path, digest }) => [path, digest])), toRestart: [] })
   for (const unit of folder.units) print(`${unit} runs, and starts at boot`)
 
   progress('waiting until the machine works')
   const certificate = folder.units.includes(Unit.store) ? readCertificate(join(ETC, 'redis/windrose.crt')) : undefined
   const { stores } = await untilWorking(folder.name, () =>
-    isAgent ? lookAtAgent(join(ETC, AGENT_PATH)) : lookAtServer(askStatus, certificate?.addresses ?? []),
+    isAgent
+      ? checkAgentCondition(join(ETC, AGENT_PATH))
+      : checkServerCondition(askStatus, certificate?.addresses ?? []),
   )
   for (const text of listLost(stores)) printNote(`note: ${text}. That is a fault only if its machine is set up already`)
   print(`${folder.name} ${isAgent ? 'can log in to its store' : 'answers queries'}`)
@@ -118,7 +120,7 @@ async function carryOut(plan: Plan, askStatus: AskStatus): Promise<void> {
 async function installAndStart({ folder, files, written, toRestart }: Plan): Promise<void> {
   const [windrose, redis] = await Promise.all([findUser('windrose'), findUser('redis')])
   const backup = join(ETC, 'windrose', SETUP_FOLDER, `replaced-${new Date().toISOString().replaceAll(':', '')}`)
-  const ownerOf = ({ unit }: PlannedFile): Owner => (unit === Unit.store ? redis : windrose)!
+  const ownerOf = ({ unit }: PlannedFile): FileOwner => (unit === Unit.store ? redis : windrose)!
   const undoFiles = installFiles(written, { etc: ETC, backup, ownerOf })
   const undoUnits: (readonly ['restart' | 'stop', Unit])[] = []
   try {

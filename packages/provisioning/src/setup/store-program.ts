@@ -3,7 +3,7 @@ import { replaceFileSync } from '@windrose/system'
 import { CommandFailure, ExitCode, pause } from '@windrose/terminal'
 import { Unit } from '../folder/machine-folder.ts'
 import { STORE_FILE } from '../folder/store-files.ts'
-import { failure, findUser, LOCK_SECONDS, run, systemctl, WAIT_FOR_APT } from './system-programs.ts'
+import { findUser, LOCK_SECONDS, programFailure, runSystemProgram, systemctl, WAIT_FOR_APT } from './system-programs.ts'
 
 /* The Redis or Valkey that runs a machine's store. */
 
@@ -18,7 +18,9 @@ export const OWN_UNIT: string = `/etc/systemd/system/${Unit.store}.service`
 
 /** Undefined if it lacks nothing. Throws a CommandFailure if it cannot run a store. */
 export async function findStoreNeed(): Promise<StoreNeed | undefined> {
-  const found = (await Promise.all(['redis-server', 'valkey-server'].map(findProgram))).flatMap((one) => one ?? [])
+  const found = (await Promise.all(['redis-server', 'valkey-server'].map(findProgram))).flatMap(
+    (program) => program ?? [],
+  )
   const usable = found.find(({ version }) => !(Number.parseInt(version, 10) < REDIS_MIN))
   if (usable === undefined && found.length > 0)
     throw new CommandFailure(
@@ -37,13 +39,13 @@ export async function findStoreNeed(): Promise<StoreNeed | undefined> {
 async function findProgram(name: string): Promise<{ readonly program: string; readonly version: string } | undefined> {
   const program = await locate(name)
   if (program === undefined) return undefined
-  const { isDone, output } = await run(program, '--version')
+  const { isDone, output } = await runSystemProgram(program, '--version')
   return isDone ? { program, version: / v=(\d\S*)/.exec(output)?.[1] ?? '' } : undefined
 }
 
 async function locate(name: string): Promise<string | undefined> {
   // On RHEL, sudo leaves /usr/local/bin out of the path.
-  const { isDone, output } = await run('sh', '-c', `PATH=$PATH:/usr/local/bin command -v ${name}`)
+  const { isDone, output } = await runSystemProgram('sh', '-c', `PATH=$PATH:/usr/local/bin command -v ${name}`)
   return isDone ? output : undefined
 }
 
@@ -56,13 +58,14 @@ async function installPackage(): Promise<void> {
   // A new machine may have no lists of packages. One broken source must not stop the installation.
   // apt does not wait for the lock of its lists.
   const deadline = performance.now() + LOCK_SECONDS * 1000
-  while ((await run('apt-get', 'update')).output.includes('/lists/lock') && performance.now() < deadline)
+  while ((await runSystemProgram('apt-get', 'update')).output.includes('/lists/lock') && performance.now() < deadline)
     await pause(2000)
-  const { isDone, output } = await run('apt-get', 'install', '--yes', WAIT_FOR_APT, 'redis-server')
-  if (!isDone) throw failure('cannot install redis-server. Install it yourself, and run this again', output)
+  const { isDone, output } = await runSystemProgram('apt-get', 'install', '--yes', WAIT_FOR_APT, 'redis-server')
+  if (!isDone) throw programFailure('cannot install redis-server. Install it yourself, and run this again', output)
   // The package has started a Redis without a password, which nobody has asked for.
   await systemctl('disable', '--now', 'redis-server')
-  if ((await findStoreNeed()) !== undefined) throw failure('apt has not installed the program redis-server', output)
+  if ((await findStoreNeed()) !== undefined)
+    throw programFailure('apt has not installed the program redis-server', output)
 }
 
 /** The unit has the name and the user of Debian's, so all else is the same on every system. */
@@ -70,7 +73,7 @@ async function installUnit(program: string): Promise<void> {
   if (!/^\/[\w./+-]+$/.test(program))
     throw new CommandFailure(`cannot run ${program} from a unit: link it into /usr/local/bin`, ExitCode.unreachable)
   if ((await findUser('redis')) === undefined) {
-    const { isDone, output } = await run(
+    const { isDone, output } = await runSystemProgram(
       'useradd',
       '--system',
       '--user-group',
@@ -80,7 +83,7 @@ async function installUnit(program: string): Promise<void> {
       '/sbin/nologin',
       'redis',
     )
-    if (!isDone) throw failure('cannot create the user redis', output)
+    if (!isDone) throw programFailure('cannot create the user redis', output)
   }
   replaceFileSync(OWN_UNIT, formatUnit(program), { mode: 0o644 })
   await systemctl('daemon-reload')

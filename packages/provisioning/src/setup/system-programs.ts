@@ -1,13 +1,13 @@
 import { execFile } from 'node:child_process'
 import { CommandFailure, ExitCode } from '@windrose/terminal'
 import type { Unit } from '../folder/machine-folder.ts'
-import type { Owner } from './install-files.ts'
+import type { FileOwner } from './install-files.ts'
 
 /* What `windrose setup` asks of the programs of the system. */
 
 /** Undefined if the machine has no such user. */
-export async function findUser(name: string): Promise<Owner | undefined> {
-  const { isDone, output } = await run('getent', 'passwd', name)
+export async function findUser(name: string): Promise<FileOwner | undefined> {
+  const { isDone, output } = await runSystemProgram('getent', 'passwd', name)
   const [, , uid, gid] = output.split(':').map(Number)
   return isDone ? { uid: uid!, gid: gid! } : undefined
 }
@@ -19,36 +19,49 @@ export const WAIT_FOR_APT: string = `-oDPkg::Lock::Timeout=${LOCK_SECONDS}`
 
 /** Whether a systemd unit is running. */
 export async function isActive(unit: Unit): Promise<boolean> {
-  return (await run('systemctl', 'is-active', unit)).isDone
+  return (await runSystemProgram('systemctl', 'is-active', unit)).isDone
 }
 
 /** Throws a CommandFailure. */
 export async function systemctl(...words: readonly string[]): Promise<void> {
-  const { isDone, output } = await run('systemctl', ...words)
-  if (!isDone) throw failure(`"systemctl ${words.join(' ')}" failed`, output)
+  const { isDone, output } = await runSystemProgram('systemctl', ...words)
+  if (!isDone) throw programFailure(`"systemctl ${words.join(' ')}" failed`, output)
 }
 
 /** Returns when the unit reports that it is ready. Throws a CommandFailure with the end of its log. */
 export async function startUnit(unit: Unit, how: 'start' | 'restart'): Promise<void> {
   const since = `@${Math.floor(Date.now() / 1000)}`
-  const started = await run('systemctl', how, unit)
+  const started = await runSystemProgram('systemctl', how, unit)
   if (started.isDone) return
-  const log = await run('journalctl', '--unit', unit, '--since', since, '--output', 'cat', '--quiet', '--no-pager')
+  const log = await runSystemProgram(
+    'journalctl',
+    '--unit',
+    unit,
+    '--since',
+    since,
+    '--output',
+    'cat',
+    '--quiet',
+    '--no-pager',
+  )
   const lines = log.isDone && log.output !== '' ? log.output : started.output
-  throw failure(
+  throw programFailure(
     `${unit} did not start, so this machine has its former files again. Correct the cause, and run this again`,
     lines,
   )
 }
 
 /** Returns a failure with the last lines of a program's output. */
-export function failure(message: string, output: string): CommandFailure {
+export function programFailure(message: string, output: string): CommandFailure {
   const lines = [...new Set(output.split('\n'))].slice(-LINES_MAX).map((line) => `\n  ${line}`)
   return new CommandFailure(`${message}:${lines.join('')}`, ExitCode.unreachable)
 }
 
 /** Runs a program to its end. It resolves even if the program fails. */
-export function run(program: string, ...args: readonly string[]): Promise<{ isDone: boolean; output: string }> {
+export function runSystemProgram(
+  program: string,
+  ...args: readonly string[]
+): Promise<{ isDone: boolean; output: string }> {
   const options = { env: { ...process.env, DEBIAN_FRONTEND: 'noninteractive' }, maxBuffer: 2 ** 26 }
   return new Promise((resolve) => {
     execFile(program, args, options, (error, stdout, stderr) =>

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { freePort } from '../../../store/src/testing/free-port.ts'
-import { lookAtAgent, lookAtServer, untilWorking } from './until-working.ts'
+import { checkAgentCondition, checkServerCondition, untilWorking } from './until-working.ts'
 
 afterEach(() => jest.restoreAllMocks())
 
@@ -41,14 +41,14 @@ test.each([
       { kind: 'stores_lost', message: 'lost' },
     ]
     const status = { waitingFor: ['fleet: unheard'], problems, servers: Array.from({ length }), stores }
-    expect(await lookAtServer(async () => status, [])).toEqual({ waitsFor, stores })
+    expect(await checkServerCondition(async () => status, [])).toEqual({ waitsFor, stores })
   },
 )
 
 test('a server waits for the store on its own machine, also if another one works', async () => {
   const stores = [UP, DOWN, { ...DOWN, store: 'rediss://[2001:db8::53]:6380' }]
   const status = { waitingFor: [], problems: [], servers: [], stores }
-  expect((await lookAtServer(async () => status, ['2001:db8::53'])).waitsFor).toEqual([
+  expect((await checkServerCondition(async () => status, ['2001:db8::53'])).waitsFor).toEqual([
     expect.stringContaining('[2001:db8::53]:6380: refused'),
   ])
 })
@@ -57,7 +57,7 @@ test("an agent's stores are tried also if a variable names them, and an agent wi
   const dir = mkdtempSync(join(tmpdir(), 'windrose-setup-'))
   const look = (text) => {
     writeFileSync(join(dir, 'agent'), `OPTIONS="--vantage sin"\n${text}`)
-    return lookAtAgent(join(dir, 'agent'))
+    return checkAgentCondition(join(dir, 'agent'))
   }
   const store = `redis://127.0.0.1:${await freePort()}`
   expect(await look(`WINDROSE_STORE="${store}"`)).toMatchObject({ waitsFor: [], stores: [{ store, up: false }] })

@@ -3,11 +3,11 @@ import { visitRedis } from '@windrose/store'
 import { realMachine, withoutPassword } from '@windrose/system'
 import { CommandFailure, ExitCode, pause, readTextFile } from '@windrose/terminal'
 import { STORE_PORT } from '../folder/addresses.ts'
-import { readAgentFile, valuesOf } from '../folder/agent-file.ts'
+import { optionValues, readAgentFile } from '../folder/agent-file.ts'
 import { withPort } from '../folder/read-answers.ts'
 
 /** How a machine is doing. */
-export interface Condition {
+export interface MachineCondition {
   /** Empty if it works. */
   readonly waitsFor: readonly string[]
   readonly stores: readonly { readonly store: string; readonly up: boolean; readonly reason: string }[]
@@ -20,10 +20,14 @@ export const WAIT_MS = 60_000
  * Waits until a machine works, and has one of its stores. The machines of the other stores may not be set up yet. Throws a
  * CommandFailure with the reasons.
  */
-export async function untilWorking(name: string, look: () => Promise<Condition>, waitMs = WAIT_MS): Promise<Condition> {
+export async function untilWorking(
+  name: string,
+  check: () => Promise<MachineCondition>,
+  waitMs = WAIT_MS,
+): Promise<MachineCondition> {
   const deadline = performance.now() + waitMs
   for (;;) {
-    const condition = await look()
+    const condition = await check()
     const { waitsFor, stores } = condition
     const isAlone = stores.length > 0 && !stores.some(({ up }) => up)
     if (waitsFor.length === 0 && !isAlone) return condition
@@ -43,7 +47,7 @@ export async function untilWorking(name: string, look: () => Promise<Condition>,
 }
 
 /** Describes each store that a machine cannot use. */
-export function listLost(stores: Condition['stores']): string[] {
+export function listLost(stores: MachineCondition['stores']): string[] {
   return stores.flatMap(({ store, up, reason }) => (up ? [] : `cannot use the store ${store}: ${reason}`))
 }
 
@@ -51,14 +55,17 @@ export function listLost(stores: Condition['stores']): string[] {
 export type AskStatus = () => Promise<StatusBody>
 
 /** Others reach the machine's store, if it has one, at `storeAddresses`. */
-export async function lookAtServer(askStatus: AskStatus, storeAddresses: readonly string[]): Promise<Condition> {
+export async function checkServerCondition(
+  askStatus: AskStatus,
+  storeAddresses: readonly string[],
+): Promise<MachineCondition> {
   try {
     const { waitingFor, problems, servers, stores } = await askStatus()
     // The first server of a new fleet answers, but is ready only when it has read the stores of the others.
     const isFirst = servers.length === 1 && stores.some(({ up }) => !up)
     const unheard = isFirst ? problems.find(({ kind }) => kind === 'fleet_not_heard') : undefined
     const own = stores.filter(({ store }) =>
-      storeAddresses.some((one) => store.endsWith(`//${withPort(one, STORE_PORT)}`)),
+      storeAddresses.some((address) => store.endsWith(`//${withPort(address, STORE_PORT)}`)),
     )
     const waitsFor = [
       ...waitingFor.filter((text) => unheard === undefined || !text.endsWith(unheard.message)),
@@ -73,9 +80,9 @@ export async function lookAtServer(askStatus: AskStatus, storeAddresses: readonl
 }
 
 /** An agent has no API, so this logs in to its stores as the agent does. */
-export async function lookAtAgent(file: string): Promise<Condition> {
+export async function checkAgentCondition(file: string): Promise<MachineCondition> {
   const { options, variables } = readAgentFile(readTextFile(file))
-  const last = (name: string): string | undefined => valuesOf(options, name).at(-1)
+  const last = (name: string): string | undefined => optionValues(options, name).at(-1)
   const login = {
     username: last('username'),
     passwordFile: last('password-file'),
@@ -86,7 +93,7 @@ export async function lookAtAgent(file: string): Promise<Condition> {
     keyFile: last('key-file'),
     serverName: last('server-name'),
   }
-  const tryStore = async (url: string): Promise<Condition['stores'][number]> => {
+  const tryStore = async (url: string): Promise<MachineCondition['stores'][number]> => {
     let stop: (() => void) | undefined
     const reason = await new Promise<string | undefined>((resolve) => {
       const visitor = { name: 'setup', job: async () => resolve(undefined), onFailure: resolve }
@@ -95,7 +102,7 @@ export async function lookAtAgent(file: string): Promise<Condition> {
     stop?.()
     return { store: withoutPassword(url), up: reason === undefined, reason: reason ?? '' }
   }
-  const named = valuesOf(options, 'store')
+  const named = optionValues(options, 'store')
   const variable = variables.findLast((line) => line.startsWith('WINDROSE_STORE=')) ?? ''
   const urls = named.length > 0 ? named : (variable.match(/redis[\w+]*:[^\s"']+/g) ?? [])
   return { waitsFor: urls.length > 0 ? [] : [`${file} names no store`], stores: await Promise.all(urls.map(tryStore)) }

@@ -5,35 +5,41 @@ import { OWN_FILE } from '../folder/layout.ts'
 import { agentAt, machineOf } from '../folder/member.ts'
 import { modelIn, ownFilesOf } from '../folder/new-folder.ts'
 import { withPort } from '../folder/read-answers.ts'
-import { type Fleet, type FolderMember, type FolderServer, isServer, storesOfInit } from '../folder/read-folder.ts'
+import {
+  type FleetFolder,
+  type FolderMember,
+  type FolderServer,
+  isServer,
+  storesOfInit,
+} from '../folder/read-folder.ts'
 import { STORE_FILE } from '../folder/store-files.ts'
 import { toReach } from './moving-steps.ts'
-import { namesOf, PACKAGE, type Step, step, stepFor } from './step.ts'
-import type { Work } from './work.ts'
+import type { PendingWork } from './pending-work.ts'
+import { type FleetStep, formatMachineNames, PACKAGE, step, stepFor } from './step.ts'
 
 /** Returns the step that opens the firewalls of new machines. */
-export function openPorts({ isTrial, sharesNothing }: Fleet, { bare }: Work): Step[] {
+export function openPorts({ isTrial, sharesNothing }: FleetFolder, { bare }: PendingWork): FleetStep[] {
   if (isTrial || bare.length === 0) return []
   const servers = bare.filter(isServer)
-  const agents = bare.filter((one) => !isServer(one))
+  const agents = bare.filter((member) => !isServer(member))
   const ports = [...new Set(servers.flatMap(({ addresses }) => addresses.map(({ port }) => port)))].join(', ')
   const lines = [
     servers.length > 0 &&
-      `On ${namesOf(servers)}, open port ${ports} (UDP and TCP) to everybody, and ${API_PORT} to operators and Prometheus. Keep ${METRICS_PORT} closed to the Internet: it needs no token.`,
+      `On ${formatMachineNames(servers)}, open port ${ports} (UDP and TCP) to everybody, and ${API_PORT} to operators and Prometheus. Keep ${METRICS_PORT} closed to the Internet: it needs no token.`,
     `Let all servers and agents reach your endpoints${sharesNothing ? '' : `, and port ${STORE_PORT} of all stores`}.`,
-    agents.length > 0 && `If your checks use files, copy them to the --local-dir of ${namesOf(agents)}.`,
+    agents.length > 0 && `If your checks use files, copy them to the --local-dir of ${formatMachineNames(agents)}.`,
   ]
   return [{ ...step(lines.filter(Boolean).join('\n')), isPreparation: true }]
 }
 
 /** Returns the steps that set new machines up. */
-export function setUp(fleet: Fleet, { bare, model }: Work): Step[] {
+export function setUp(fleet: FleetFolder, { bare, model }: PendingWork): FleetStep[] {
   if (fleet.isTrial)
     return bare.map((member) => step('Start each of these in a terminal of its own:', ...trialCommands(fleet, member)))
   // Every other machine needs a store to start.
   const machines = [...new Set([...bare.filter(({ store }) => store !== undefined), ...bare])]
   const text = [
-    `Set up ${namesOf(machines)}${model === undefined ? '' : `, with the shared files that ${model.name} has now`}.`,
+    `Set up ${formatMachineNames(machines)}${model === undefined ? '' : `, with the shared files that ${model.name} has now`}.`,
     ...(model === undefined || !bare.some(isServer)
       ? []
       : [`If you have edited windrose.yaml on ${model.name} itself, do the same in the new folder.`]),
@@ -53,7 +59,7 @@ export function setUp(fleet: Fleet, { bare, model }: Work): Step[] {
 
 /** Tokens, keys and passwords may have changed on the machines since the folder was written. */
 function fetchShared(
-  { dir, servers }: Fleet,
+  { dir, servers }: FleetFolder,
   member: FolderMember,
   model: FolderServer,
   bare: readonly FolderMember[],
@@ -72,7 +78,7 @@ function fetchShared(
   ]
 }
 
-function trialCommands(fleet: Fleet, { kind, name, vantage, store }: FolderMember): string[] {
+function trialCommands(fleet: FleetFolder, { kind, name, vantage, store }: FolderMember): string[] {
   if (kind === 'agent') return [trialAgentCommand(vantage, storesOfInit(fleet))]
   return [
     ...(store === undefined ? [] : [`redis-server ${name}/${STORE_FILE}`]),
@@ -87,17 +93,17 @@ export function trialAgentCommand(vantage: string, stores: readonly string[]): s
 }
 
 /** A wrong address or a closed firewall must show before the others restart. */
-export function reachNew({ zone, isTrial }: Fleet, work: Work): Step[] {
+export function reachNew({ zone, isTrial }: FleetFolder, work: PendingWork): FleetStep[] {
   const joining = work.moves.flatMap(({ member, isJoining, needsApply }) => (isJoining && needsApply ? member : []))
   const machines = isTrial ? [] : [...new Set([...joining, ...toReach(work)])].filter(isServer)
   const lines = machines.map(
     ({ addresses: [first] }) => `windrose query ${zone} SOA --server '${withPort(first!.address, first!.port)}'`,
   )
-  return stepFor({ kind: 'reach', machines }, `Query ${namesOf(machines)} from outside:`, lines)
+  return stepFor({ kind: 'reach', machines }, `Query ${formatMachineNames(machines)} from outside:`, lines)
 }
 
 /** A new server must have the revision in force before resolvers learn of it. */
-export function awaitNew({ isTrial }: Fleet, work: Work): Step[] {
+export function awaitNew({ isTrial }: FleetFolder, work: PendingWork): FleetStep[] {
   const { bare, stopped, moves, model } = work
   const machines = [
     ...new Set([
@@ -107,14 +113,14 @@ export function awaitNew({ isTrial }: Fleet, work: Work): Step[] {
       ...moves.flatMap(({ member, isJoining, needsApply }) => (isJoining && needsApply ? member : [])),
     ]),
   ]
-  const text = `Wait until ${namesOf(machines)} ${machines.length === 1 ? 'works' : 'work'}`
+  const text = `Wait until ${formatMachineNames(machines)} ${machines.length === 1 ? 'works' : 'work'}`
   // The steps of a new fleet end with a stricter check.
   if (model === undefined) return stepFor({ kind: 'await', machines }, `${text}.`)
-  const lines = machines.map((one) =>
-    isServer(one)
-      ? `windrose status --all --check --api ${isTrial ? 'http' : 'https'}://${apiOf(one)}`
+  const lines = machines.map((machine) =>
+    isServer(machine)
+      ? `windrose status --all --check --api ${isTrial ? 'http' : 'https'}://${apiOf(machine)}`
       : 'windrose status --all',
   )
   const steps = stepFor({ kind: 'await', machines }, `${text}.\nGo on only when this shows no new problem:`, lines)
-  return isTrial ? steps.map((one) => ({ ...one, task: undefined })) : steps
+  return isTrial ? steps.map((planned) => ({ ...planned, task: undefined })) : steps
 }

@@ -1,13 +1,13 @@
 import { formatList } from '@windrose/text'
 import { Unit } from '../folder/machine-folder.ts'
 import { machineOf } from '../folder/member.ts'
-import type { Fleet, FolderMember } from '../folder/read-folder.ts'
-import { onEach, type Step, step, stepFor } from './step.ts'
-import { restart, tell, toRestartFor } from './trust-steps.ts'
-import type { Leaving } from './work.ts'
+import type { FleetFolder, FolderMember } from '../folder/read-folder.ts'
+import type { Leaving } from './pending-work.ts'
+import { type FleetStep, onEach, step, stepFor } from './step.ts'
+import { membershipUpdateSteps, restart, toRestartFor } from './trust-steps.ts'
 
 /** Returns the step that replaces the secrets of a lost machine. */
-export function replaceSecrets({ member }: Leaving): Step {
+export function replaceSecrets({ member }: Leaving): FleetStep {
   const certificates =
     member.kind === 'server' ? ' Its certificates are valid until you run "windrose fleet renew".' : ''
   return step(
@@ -17,12 +17,12 @@ export function replaceSecrets({ member }: Leaving): Step {
 }
 
 /** Returns the steps that stop an agent and make the others distrust it. */
-export function retireAgent(fleet: Fleet, leaving: Leaving): Step[] {
-  return [...stop(fleet, leaving, Unit.agent), ...tell(fleet, leaving)]
+export function retireAgent(fleet: FleetFolder, leaving: Leaving): FleetStep[] {
+  return [...stop(fleet, leaving, Unit.agent), ...membershipUpdateSteps(fleet, leaving)]
 }
 
 /** Returns the steps that stop a server once resolvers have forgotten it. */
-export function retireServer(fleet: Fleet, leaving: Leaving): Step[] {
+export function retireServer(fleet: FleetFolder, leaving: Leaving): FleetStep[] {
   const { member, mustWait } = leaving
   const wait = step(
     `Wait until resolvers have forgotten ${member.name}: the longer TTL of the NS records in the parent and in the zone.\n` +
@@ -31,14 +31,14 @@ export function retireServer(fleet: Fleet, leaving: Leaving): Step[] {
   return [
     ...(mustWait ? [wait] : []),
     ...stop(fleet, leaving, Unit.server),
-    ...tell(fleet, leaving),
+    ...membershipUpdateSteps(fleet, leaving),
     ...restart(fleet, toRestartFor([leaving])),
     ...(member.store === undefined ? [] : stop(fleet, leaving, Unit.store)),
     step(`Erase the disk of ${member.name}. If you cannot, replace ${secretsOf(member)}.`),
   ]
 }
 
-function stop({ isTrial }: Fleet, { member, isRunning }: Leaving, unit: Unit): Step[] {
+function stop({ isTrial }: FleetFolder, { member, isRunning }: Leaving, unit: Unit): FleetStep[] {
   const text = `Stop ${unit === Unit.store ? 'the store of ' : ''}${machineOf(member)}`
   if (isTrial) return [step(`${text}.`)]
   const task = { kind: unit === Unit.store ? 'stop store' : 'stop', machines: isRunning ? [member] : [] } as const

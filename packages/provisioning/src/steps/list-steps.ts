@@ -1,39 +1,47 @@
-import { type Fleet, isServer } from '../folder/read-folder.ts'
+import { type FleetFolder, isServer } from '../folder/read-folder.ts'
 import { awaitNew, openPorts, reachNew, setUp } from './joining-steps.ts'
 import { replaceSecrets, retireAgent, retireServer } from './leaving-steps.ts'
-import { changeGlue, moveOthers, moveOwn, publishAddresses } from './moving-steps.ts'
-import { changeParents, checkResult, nameServers, publish } from './publishing-steps.ts'
-import type { Step } from './step.ts'
-import { restart, tell, tellUnknown, toRestartFor } from './trust-steps.ts'
-import { addAuthority, confirmEarlier, install, mergeTokens, renewCertificates, start, update } from './upkeep-steps.ts'
-import type { Work } from './work.ts'
+import { addressPublicationSteps, changeGlue, moveOthers, moveOwn } from './moving-steps.ts'
+import type { PendingWork } from './pending-work.ts'
+import { changeParents, checkResult, operatorAccessSteps, publish } from './publishing-steps.ts'
+import type { FleetStep } from './step.ts'
+import { membershipUpdateSteps, restart, toRestartFor, unmanagedUpdateSteps } from './trust-steps.ts'
+import {
+  addAuthority,
+  confirmEarlier,
+  install,
+  renewCertificates,
+  start,
+  tokenMergeSteps,
+  update,
+} from './upkeep-steps.ts'
 
 /**
  * The steps that bring the machines to what `fleet` records, in the order that loses no query: resolvers learn of a new server when
  * it works, and an old one answers until they have forgotten it.
  */
-export function listSteps(fleet: Fleet, work: Work): Step[] {
+export function listSteps(fleet: FleetFolder, work: PendingWork): FleetStep[] {
   const lost = work.leaving.filter(({ isLost }) => isLost)
   const living = work.leaving.filter(({ isLost }) => !isLost)
   const servers = living.filter(({ member }) => isServer(member))
   const agents = living.filter(({ member }) => !isServer(member))
-  const urgent = work.moves.filter(({ member }) => lost.some((one) => one.member === member))
+  const urgent = work.moves.filter(({ member }) => lost.some((leaver) => leaver.member === member))
   const restarting = [...new Set([...work.outdated, ...toRestartFor([...lost, ...work.trusted])])].filter(
-    (one) => !work.readdressing.machines.includes(one) && work.mayRestart(one),
+    (machine) => !work.readdressing.machines.includes(machine) && work.mayRestart(machine),
   )
   // A lost machine is replaced before the survivors get a new program.
   const [installsFirst, installsLast] = lost.length === 0 ? [install(work), []] : [[], install(work)]
   return [
-    ...lost.flatMap((one) => tell(fleet, one)),
-    ...tellUnknown(work),
-    ...mergeTokens(work),
+    ...lost.flatMap((leaver) => membershipUpdateSteps(fleet, leaver)),
+    ...unmanagedUpdateSteps(work),
+    ...tokenMergeSteps(work),
     ...lost.map(replaceSecrets),
     ...changeParents(fleet, urgent),
-    ...agents.flatMap((one) => retireAgent(fleet, one)),
+    ...agents.flatMap((agent) => retireAgent(fleet, agent)),
     ...installsFirst,
     ...addAuthority(work),
     ...openPorts(fleet, work),
-    ...work.trusted.flatMap((one) => tell(fleet, one)),
+    ...work.trusted.flatMap((update) => membershipUpdateSteps(fleet, update)),
     ...start(work),
     ...moveOwn(work),
     ...setUp(fleet, work),
@@ -42,15 +50,15 @@ export function listSteps(fleet: Fleet, work: Work): Step[] {
     ...restart(fleet, restarting),
     ...update(work),
     ...awaitNew(fleet, work),
-    ...nameServers(fleet, work),
-    ...publishAddresses(work),
+    ...operatorAccessSteps(fleet, work),
+    ...addressPublicationSteps(work),
     ...changeGlue(fleet, work.readdressing.changes),
     ...publish(fleet, work),
     ...changeParents(
       fleet,
       work.moves.filter((move) => !urgent.includes(move)),
     ),
-    ...servers.flatMap((one) => retireServer(fleet, one)),
+    ...servers.flatMap((server) => retireServer(fleet, server)),
     ...installsLast,
     ...confirmEarlier(work),
     ...renewCertificates(work),

@@ -5,16 +5,16 @@ import type { PublishedMove } from '../folder/changes/change-settings.ts'
 import { FLEET_FOLDER, TOKEN_FILE } from '../folder/layout.ts'
 import { machineOf } from '../folder/member.ts'
 import { parentRecords } from '../folder/parent-records.ts'
-import { type Fleet, type FolderServer, isServer } from '../folder/read-folder.ts'
+import { type FleetFolder, type FolderServer, isServer } from '../folder/read-folder.ts'
 import { FLEET_FILE } from '../folder/revision/pulled-header.ts'
-import { type Step, step, stepFor } from './step.ts'
-import type { Work } from './work.ts'
+import type { PendingWork } from './pending-work.ts'
+import { type FleetStep, step, stepFor } from './step.ts'
 
 /* The steps that tell resolvers and operators which servers there are. */
 
 /** Lets the operator's commands use the servers. */
-export function nameServers(fleet: Fleet, work: Work): Step[] {
-  if (work.isFounding) return [nameServersFirst(fleet)]
+export function operatorAccessSteps(fleet: FleetFolder, work: PendingWork): FleetStep[] {
+  if (work.isFounding) return [operatorAccessStep(fleet)]
   const isNeeded =
     (!fleet.isTrial && work.moves.some(({ member, needsApply }) => isServer(member) && needsApply)) ||
     work.readdressing.changes.some(({ member }) => isServer(member))
@@ -22,7 +22,7 @@ export function nameServers(fleet: Fleet, work: Work): Step[] {
 }
 
 /** Returns the step that tells the operator's commands where the servers are, and how to log in. */
-export function nameServersFirst(fleet: Fleet): Step {
+export function operatorAccessStep(fleet: FleetFolder): FleetStep {
   const login = `WINDROSE_CA_FILE="$PWD/operator/ca.crt" WINDROSE_TOKEN_FILE="$PWD/${TOKEN_FILE}"`
   return step(
     'On your own computer, in this folder, name the servers for all commands:',
@@ -30,14 +30,14 @@ export function nameServersFirst(fleet: Fleet): Step {
   )
 }
 
-function exportApis({ servers, sharesNothing }: Fleet): string {
+function exportApis({ servers, sharesNothing }: FleetFolder): string {
   const [first, ...rest] = servers.slice(0, 1 + FALLBACKS_MAX).map((server) => `https://${apiOf(server)}`)
   // A server that shares nothing cannot stand in for another.
   return `export WINDROSE_API="${first}"${sharesNothing ? '' : ` WINDROSE_API_FALLBACKS="${rest.join()}"`}`
 }
 
 /** Returns the steps that add joining servers to the zones, and remove leaving ones. */
-export function publish({ zone, servers, isTrial }: Fleet, work: Work): Step[] {
+export function publish({ zone, servers, isTrial }: FleetFolder, work: PendingWork): FleetStep[] {
   const byHand = work.moves.flatMap(({ member, isJoining, zonesByHand }) => {
     const [verb, where] = isJoining ? ['Add', 'to'] : ['Remove', 'from']
     const text = `${verb} the NS record and the addresses of ${member.name}.${zone}. ${where} ${formatList(zonesByHand, Infinity)} yourself: this command could not.`
@@ -62,7 +62,7 @@ export function publish({ zone, servers, isTrial }: Fleet, work: Work): Step[] {
 }
 
 /** Returns the steps that change the delegation in the parent zones. */
-export function changeParents({ zone, servers }: Fleet, moves: readonly PublishedMove[]): Step[] {
+export function changeParents({ zone, servers }: FleetFolder, moves: readonly PublishedMove[]): FleetStep[] {
   const recordsOf = (apex: string, server: FolderServer): string[] =>
     apex === zone ? parentRecords({ zone, servers: [server] }) : [`${apex}. 300 IN NS ${server.name}.${zone}.`]
   return moves.flatMap(({ member, isJoining, zones }) => {
@@ -70,8 +70,8 @@ export function changeParents({ zone, servers }: Fleet, moves: readonly Publishe
     const [verb, where] = isJoining ? ['Add', 'to'] : ['Remove', 'from']
     return zones.flatMap((apex) => {
       // A successor may have the name of a server that leaves.
-      const needed = isJoining ? [] : servers.flatMap((one) => recordsOf(apex, one))
-      const records = recordsOf(apex, member).filter((one) => !needed.includes(one))
+      const needed = isJoining ? [] : servers.flatMap((server) => recordsOf(apex, server))
+      const records = recordsOf(apex, member).filter((record) => !needed.includes(record))
       const text =
         apex === zone
           ? `${verb} these records ${where} the parent of ${zone}:`
@@ -82,7 +82,7 @@ export function changeParents({ zone, servers }: Fleet, moves: readonly Publishe
 }
 
 /** Returns the last step, in which the user verifies the result. */
-export function checkResult(fleet: Fleet, work: Work): Step[] {
+export function checkResult(fleet: FleetFolder, work: PendingWork): FleetStep[] {
   const { zone, servers, isTrial, sharesNothing } = fleet
   const at = (server: FolderServer): string => (server === servers[0] ? '' : ` --api https://${apiOf(server)}`)
   if (work.isFounding) {
@@ -99,7 +99,7 @@ export function checkResult(fleet: Fleet, work: Work): Step[] {
   }
   if (isTrial || work.moves.length + work.readdressing.changes.length === 0) return []
   const moved = work.moves.filter(({ member, isJoining }) => isServer(member) || !isJoining)
-  const asked = servers.find((one) => moved.some(({ member }) => member === one)) ?? servers[0]!
+  const asked = servers.find((server) => moved.some(({ member }) => member === server)) ?? servers[0]!
   return [
     ...(moved.length === 0 && !work.readdressing.changes.some(({ member }) => isServer(member))
       ? []

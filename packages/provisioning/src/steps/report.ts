@@ -1,23 +1,23 @@
 import { resolve } from 'node:path'
 import { print, printJson } from '@windrose/terminal'
 import { MEMBERS_FILE } from '../folder/members-file.ts'
-import type { Fleet } from '../folder/read-folder.ts'
-import { formatNextCommand, formatSteps, type Step, stepBody } from './step.ts'
+import type { FleetFolder } from '../folder/read-folder.ts'
+import { type FleetStep, formatNextCommand, formatSteps, stepBody } from './step.ts'
 
 interface Done {
   readonly headline: string
   readonly written: readonly string[]
   readonly changed: readonly string[]
-  readonly steps: readonly Step[]
+  readonly steps: readonly FleetStep[]
   /** What the verb could not know, in sentences. */
   readonly assumptions?: readonly string[]
   /** The file that has the steps, and those of them that `fleet sync` does not repeat. */
-  readonly filed?: { readonly file: string; readonly hints: readonly Step[] }
+  readonly filed?: { readonly file: string; readonly hints: readonly FleetStep[] }
 }
 
 /** Prints what a verb has done to the folder, and the steps that follow. */
-export function report(
-  { dir, isTrial }: Fleet,
+export function printVerbResult(
+  { dir, isTrial }: FleetFolder,
   isJson: boolean | undefined,
   { headline, written, changed, steps, filed, assumptions = [] }: Done,
 ): void {

@@ -1,11 +1,11 @@
 import { formatList } from '@windrose/text'
-import type { Move } from '../folder/changes/change-settings.ts'
-import { type Member, machineOf } from '../folder/member.ts'
+import type { MemberMove } from '../folder/changes/change-settings.ts'
+import { type FleetMember, machineOf } from '../folder/member.ts'
 import type { FolderMember } from '../folder/read-folder.ts'
-import type { Telling, TokenUpdate, Update } from './work.ts'
+import type { FileUpdate, MembershipUpdate, TokenUpdate } from './pending-work.ts'
 
 /** One step of a change to the fleet. A person follows its text and its lines, and `fleet sync` does its task. */
-export interface Step {
+export interface FleetStep {
   /** Its first line says what the step does. Where there is a task, the other lines help to do it by hand. */
   readonly text: string
   /** The commands to type, or the records to paste. */
@@ -22,48 +22,48 @@ export type Task = { readonly machines: readonly FolderMember[] } & (
   | { readonly kind: 'reach' | 'await' | 'confirm' | 'move' }
   | { readonly kind: 'publish addresses'; readonly reason: string }
   | { readonly kind: 'add authority' | 'renew store' | 'renew api' | 'drop authority' }
-  | { readonly kind: 'tell'; readonly telling: Telling }
-  | { readonly kind: 'update'; readonly update: Update }
+  | { readonly kind: 'tell'; readonly membershipUpdate: MembershipUpdate }
+  | { readonly kind: 'update'; readonly update: FileUpdate }
   | { readonly kind: 'tokens'; readonly update: TokenUpdate }
-  | { readonly kind: 'publish'; readonly moves: readonly Move[]; readonly reason: string }
+  | { readonly kind: 'publish'; readonly moves: readonly MemberMove[]; readonly reason: string }
 )
 
 /** The file name that example commands use for the Debian package. */
 export const PACKAGE = 'windrose.deb'
 
 /** A step for the user. */
-export function step(text: string, ...lines: readonly string[]): Step {
+export function step(text: string, ...lines: readonly string[]): FleetStep {
   return { text, lines }
 }
 
 /** No step if the task has no machine. */
-export function stepFor(task: Task, text: string, lines: readonly string[] = []): Step[] {
+export function stepFor(task: Task, text: string, lines: readonly string[] = []): FleetStep[] {
   return task.machines.length === 0 ? [] : [{ text, lines, task }]
 }
 
 /** Lists the names of machines in a phrase. */
-export function namesOf(machines: readonly Member[]): string {
+export function formatMachineNames(machines: readonly FleetMember[]): string {
   return formatList(machines.map(machineOf), Infinity)
 }
 
 /** The line that runs a command on these machines, or none. */
-export function onEach(machines: readonly Member[], command: string, onFailure = 'break'): string[] {
+export function onEach(machines: readonly FleetMember[], command: string, onFailure = 'break'): string[] {
   const names = machines.map(machineOf)
   if (names.length <= 1) return names.map((name) => `ssh root@${name} ${command}`)
   return [`for machine in ${names.join(' ')}; do ssh root@$machine ${command} || ${onFailure}; done`]
 }
 
 /** The numbered steps, and which of them `fleet sync` does. */
-export function formatSteps(steps: readonly Step[]): string {
-  const printed = steps.map(({ text, lines }, i) =>
+export function formatSteps(steps: readonly FleetStep[]): string {
+  const numbered = steps.map(({ text, lines }, i) =>
     [`${i + 1}. ${text.replaceAll('\n', '\n   ')}`, ...lines.map((line) => `     ${line}`)].join('\n'),
   )
   const numbers = steps.flatMap(({ task }, i) => (task === undefined ? [] : `${i + 1}`))
-  if (numbers.length === 0) return printed.join('\n\n')
+  if (numbers.length === 0) return numbered.join('\n\n')
   const which = `${numbers.length === 1 ? 'step' : 'steps'} ${formatList(numbers, Infinity)}`
   const option = steps.some(({ task }) => task?.kind === 'set up') ? ` --package ${PACKAGE}` : ''
   return [
-    ...printed,
+    ...numbered,
     `This command does ${which} for you, and reminds you of the rest:\n  windrose fleet sync${option}`,
   ].join('\n\n')
 }
@@ -77,11 +77,11 @@ It shows its steps before it begins, and what is left for you at its end. To wor
 }
 
 /** What a step does, without the advice for doing it by hand. */
-export function titleOf({ text }: Step): string {
+export function titleOf({ text }: FleetStep): string {
   return text.split('\n')[0]!.replace(/[.:]$/, '')
 }
 
 /** A step in the output of `--json`. */
-export function stepBody({ text, lines, task }: Step): object {
+export function stepBody({ text, lines, task }: FleetStep): object {
   return { text: text.replaceAll('\n', ' '), lines, bySync: task !== undefined }
 }

@@ -1,14 +1,14 @@
 import { CommandFailure, ExitCode } from '@windrose/terminal'
-import type { Member } from '../folder/member.ts'
+import type { FleetMember } from '../folder/member.ts'
 
 /** What a look at the fleet has to say besides its steps. Each finding holds back only the steps that it concerns. */
-export class Findings {
+export class SyncFindings {
   /** Why the machines cannot become what the folder records. */
   readonly obstacles: CommandFailure[] = []
   /** These change no exit code. */
   readonly notes: string[] = []
   /** The members that are set up, but do not work. */
-  readonly unwell: Member[] = []
+  readonly unwell: FleetMember[] = []
 
   /** How many files differ between the folder and the machines, and stay so. */
   differences = 0

@@ -5,7 +5,7 @@ import { refuseRound } from './sync-verb.ts'
 
 const [A, B, NEW] = ['a', 'b', 'new'].map((name) => ({ kind: 'server', name }))
 const TASKS = [
-  { kind: 'tell', machines: [A, B], telling: { change: {} } },
+  { kind: 'tell', machines: [A, B], membershipUpdate: { change: {} } },
   { kind: 'restart', machines: [A, B] },
   { kind: 'await', machines: [NEW] },
   { kind: 'publish', machines: [B] },

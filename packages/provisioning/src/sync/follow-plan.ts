@@ -2,9 +2,9 @@ import { asFailure, CommandFailure, printNote, progress } from '@windrose/termin
 import { formatAge } from '@windrose/text'
 import { machineOf } from '../folder/member.ts'
 import type { FolderMember } from '../folder/read-folder.ts'
-import { sideBySide } from '../remote/look.ts'
-import { type Step, type Task, titleOf } from '../steps/step.ts'
-import type { Plan } from './plan.ts'
+import { sideBySide } from '../remote/inspect-machine.ts'
+import { type FleetStep, type Task, titleOf } from '../steps/step.ts'
+import type { SyncPlan } from './plan.ts'
 import type { TaskRunner } from './task-runner.ts'
 
 /**
@@ -13,33 +13,35 @@ import type { TaskRunner } from './task-runner.ts'
  * from being replaced.
  */
 export async function followPlan(
-  plan: Plan,
+  plan: SyncPlan,
   runner: Pick<TaskRunner, 'carryOut'>,
-  passed: Step[],
+  passed: FleetStep[],
 ): Promise<readonly CommandFailure[]> {
   const tasks = plan.steps.filter(({ task }) => task !== undefined)
   const failures = new Map<FolderMember, CommandFailure>()
   // The zone is changed on the model, and only for new servers that work.
-  const needed = plan.serving.filter((one) => one === plan.model || one.phase === 'joining').map(({ member }) => member)
+  const needed = plan.serving
+    .filter((machine) => machine === plan.model || machine.phase === 'joining')
+    .map(({ member }) => member)
   const isSpare = (member: FolderMember): boolean => plan.findings.unwell.includes(member) && !needed.includes(member)
   const mustStop = (task: Task): boolean =>
-    !(task.kind === 'tokens' || (task.kind === 'tell' && task.telling.change.joins === undefined)) &&
-    failures.keys().some((one) => !isSpare(one) || !FOR_JOINING.includes(task.kind))
+    !(task.kind === 'tokens' || (task.kind === 'tell' && task.membershipUpdate.change.joins === undefined)) &&
+    failures.keys().some((member) => !isSpare(member) || !FOR_JOINING.includes(task.kind))
   for (const step of plan.steps) {
     const { task } = step
     if (task !== undefined) {
       if (mustStop(task)) break
       printNote(`[${tasks.indexOf(step) + 1}/${tasks.length}] ${titleOf(step)}`)
-      const machines = task.machines.filter((one) => !failures.has(one))
+      const machines = task.machines.filter((member) => !failures.has(member))
       // A new fleet answers nobody yet, and its first server would send tickets while it waits for the others.
       const isFounding = task.kind === 'set up' && plan.model === undefined
-      for (const group of isFounding ? [machines] : machines.map((one) => [one])) {
+      for (const group of isFounding ? [machines] : machines.map((member) => [member])) {
         const outcomes = await sideBySide(group, (member) => attempt(runner, task, member))
         for (const [i, failure] of outcomes.entries()) if (failure !== undefined) failures.set(group[i]!, failure)
         if (mustStop(task)) return [...failures.values()]
       }
     }
-    if (!task?.machines.some((one) => failures.has(one))) passed.push(step)
+    if (!task?.machines.some((member) => failures.has(member))) passed.push(step)
   }
   return [...failures.values()]
 }

@@ -2,7 +2,7 @@ import { awaitRelief } from './last-server.ts'
 
 function server(...waitingFor) {
   const status = { ready: waitingFor.length === 0, waitingFor, problems: [], stores: [], agents: [] }
-  return { member: { kind: 'server' }, sight: { shell: { read: async () => JSON.stringify(status) } } }
+  return { member: { kind: 'server' }, state: { shell: { read: async () => JSON.stringify(status) } } }
 }
 const DEAF = 'DNS: this machine has none of the listen addresses'
 

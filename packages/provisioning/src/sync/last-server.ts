@@ -1,10 +1,10 @@
 import type { StatusBody } from '@windrose/api'
 import { CommandFailure } from '@windrose/terminal'
-import { type Fleet, isServer } from '../folder/read-folder.ts'
-import { readStatus } from '../remote/look.ts'
-import type { Findings } from './findings.ts'
+import { type FleetFolder, isServer } from '../folder/read-folder.ts'
+import { readStatus } from '../remote/inspect-machine.ts'
+import type { SyncFindings } from './findings.ts'
 import type { MemberPlan } from './plan-members.ts'
-import type { Machine, SeenMachine } from './survey.ts'
+import type { FleetMachine, SeenMachine } from './survey.ts'
 import { untilBack } from './until-back.ts'
 
 /* A restart can fail, so the only server that answers keeps running. A fleet with one server has no choice, and is the exception. */
@@ -15,34 +15,34 @@ function isAnswering(status: StatusBody | undefined): boolean {
 }
 
 /** Behind NAT, a server does not notice that its public address has changed. ssh has reached it at the new one, which no resolver knows yet. */
-function hasLostAddress({ member, moving }: Machine): boolean {
+function hasLostAddress({ member, moving }: FleetMachine): boolean {
   const present = Object.values(moving?.outer ?? {})
   return (
     moving !== undefined &&
     isServer(member) &&
-    member.addresses.every((one) => one.private !== undefined && present.includes(one.address))
+    member.addresses.every((listener) => listener.private !== undefined && present.includes(listener.address))
   )
 }
 
 /** A firewall or a lost route hides a server that runs well. */
-function isHidden({ member }: Machine, serving: readonly SeenMachine[]): boolean {
-  const problems = serving.flatMap(({ sight }) => sight.status?.problems ?? [])
+function isHidden({ member }: FleetMachine, serving: readonly SeenMachine[]): boolean {
+  const problems = serving.flatMap(({ state }) => state.status?.problems ?? [])
   const lost = problems.flatMap(({ kind, subject }) => (kind === 'name_server_unreachable' ? subject : []))
   return isServer(member) && member.addresses.every(({ address }) => lost.includes(address))
 }
 
 /** Whether the machine is a server, and the fleet has another one. */
-export function hasOtherServer({ servers }: Fleet, { member }: Machine): boolean {
-  return isServer(member) && servers.some((one) => one !== member)
+export function hasOtherServer({ servers }: FleetFolder, { member }: FleetMachine): boolean {
+  return isServer(member) && servers.some((server) => server !== member)
 }
 
 /** Returns a test that also reports the server that it refuses, once. A server that this run sets up answers in time. */
 export function guardLastServer(
   { serving, bare }: MemberPlan,
-  { fleet, findings }: { readonly fleet: Fleet; readonly findings: Findings },
-): (machine: Pick<Machine, 'member'>) => boolean {
+  { fleet, findings }: { readonly fleet: FleetFolder; readonly findings: SyncFindings },
+): (machine: Pick<FleetMachine, 'member'>) => boolean {
   const answering = [
-    ...serving.filter((one) => isAnswering(one.sight.status) && !isHidden(one, serving)),
+    ...serving.filter((server) => isAnswering(server.state.status) && !isHidden(server, serving)),
     ...bare.filter(({ member }) => isServer(member)),
   ]
   const last = answering.length === 1 && hasOtherServer(fleet, answering[0]!) ? answering[0] : undefined
@@ -61,12 +61,12 @@ export function guardLastServer(
 /** The plan has counted on another server, which may have failed since, or may not have come up. Rejects with a CommandFailure. */
 export async function awaitRelief(machine: SeenMachine, all: readonly SeenMachine[], waitMs: number): Promise<void> {
   if (hasLostAddress(machine)) return
-  const others = all.filter((one) => one !== machine && isServer(one.member))
-  const look = async (): Promise<string[]> => {
-    for (const { sight } of others) if (isAnswering(await readStatus(sight.shell))) return []
-    return isAnswering(await readStatus(machine.sight.shell)) ? ['no other server answers'] : []
+  const others = all.filter((other) => other !== machine && isServer(other.member))
+  const findFaults = async (): Promise<string[]> => {
+    for (const { state } of others) if (isAnswering(await readStatus(state.shell))) return []
+    return isAnswering(await readStatus(machine.state.shell)) ? ['no other server answers'] : []
   }
-  await untilBack(look, 0, waitMs).catch(() => {
+  await untilBack(findFaults, 0, waitMs).catch(() => {
     throw new CommandFailure('it is not restarted, because no other server answers')
   })
 }

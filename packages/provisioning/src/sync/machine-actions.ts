@@ -1,25 +1,25 @@
 import { isSetting, isZoneKey } from '../folder/derived/sources.ts'
 import { CA_FILE } from '../folder/layout.ts'
-import { readMachineFolder, sourceOf } from '../folder/machine-folder.ts'
+import { folderFileOf, readMachineFolder } from '../folder/machine-folder.ts'
 import { writeProgress } from '../folder/machine-progress.ts'
 import { REMOVED_FILE } from '../folder/removed-keys.ts'
 import { recordFileIn, type SetupRecord, UNFINISHED } from '../folder/setup-record.ts'
 import { ADMINISTRATOR_FILE, STORE_FILE } from '../folder/store-files.ts'
-import { RESTART_MARK } from '../remote/look.ts'
-import { quote } from '../remote/ssh-session.ts'
+import { RESTART_MARK } from '../remote/inspect-machine.ts'
+import { quoteForShell } from '../remote/ssh-session.ts'
 import { changeWith, digestsOf, fileOf, loadFiles } from '../remote/transfer.ts'
+import type { MembershipUpdate } from '../steps/pending-work.ts'
 import { trustCommand } from '../steps/trust-steps.ts'
-import type { Telling } from '../steps/work.ts'
 import { sourceOfCopy } from './files/compare-files.ts'
 import { fetchShared } from './files/inherited-files.ts'
 import { RESTART_STORE } from './files/replace-files.ts'
-import type { Plan } from './plan.ts'
+import type { SyncPlan } from './plan.ts'
 import type { SeenMachine } from './survey.ts'
 
 /* What `fleet sync` does on one machine. Each action is one script, which runs to its end even if the command is killed. */
 
 /** Sends a new machine its files, and runs `windrose setup` there. */
-export async function setUpMachine(machine: SeenMachine, plan: Plan): Promise<void> {
+export async function setUpMachine(machine: SeenMachine, plan: SyncPlan): Promise<void> {
   const filed = loadFiles(readMachineFolder(machine.folder).files)
   const shared = await fetchShared(machine, filed, plan)
   // A server joins with the DNSSEC keys that are in use. It gets others as all servers do, by a reload.
@@ -27,7 +27,7 @@ export async function setUpMachine(machine: SeenMachine, plan: Plan): Promise<vo
     filed.entries().filter(([path]) => plan.model === undefined || !isZoneKey(path) || shared.has(path)),
   )
   const installed = new Map([...own, ...shared])
-  const files = new Map(installed.entries().map(([path, file]) => [sourceOf('', path), file]))
+  const files = new Map(installed.entries().map(([path, file]) => [folderFileOf('', path), file]))
   const digests = digestsOf(own)
   const inherited = new Map(
     installed.entries().filter(([path]) => isZoneKey(path) || isSetting(sourceOfCopy(machine, path) ?? '')),
@@ -37,18 +37,22 @@ export async function setUpMachine(machine: SeenMachine, plan: Plan): Promise<vo
   files.set('record', fileOf(JSON.stringify({ digests, toRestart: [] } satisfies SetupRecord)))
   const script = `code=0; windrose setup "$dir" || code=$?
 record=${recordFileIn('/etc')}
-if [ "$(sha256sum < "$dir/${CA_FILE}")" = "$(sha256sum 2>&1 < /etc/${CA_FILE})" ] && ! grep -qF ${quote(UNFINISHED)} $record; then mv "$dir/record" $record; fi
+if [ "$(sha256sum < "$dir/${CA_FILE}")" = "$(sha256sum 2>&1 < /etc/${CA_FILE})" ] && ! grep -qF ${quoteForShell(UNFINISHED)} $record; then mv "$dir/record" $record; fi
 exit $code`
-  await changeWith(machine.sight.shell, files, script)
+  await changeWith(machine.state.shell, files, script)
 }
 
 /** A store that is stopped, or has no administrator yet, takes the change from its file. The others need a moment to find it again. */
-export async function tellMachine({ sight }: SeenMachine, { change, identities = [] }: Telling): Promise<void> {
+export async function sendMembershipUpdate(
+  { state }: SeenMachine,
+  { change, identities = [] }: MembershipUpdate,
+): Promise<void> {
   // The verb lists only the keys that the machine knows, and no machine may know the one that the folders have.
   const listing = identities.map(
-    (one) => `grep -qsxF ${quote(one)} /etc/${REMOVED_FILE} || echo ${quote(one)} >> /etc/${REMOVED_FILE}`,
+    (identity) =>
+      `grep -qsxF ${quoteForShell(identity)} /etc/${REMOVED_FILE} || echo ${quoteForShell(identity)} >> /etc/${REMOVED_FILE}`,
   )
-  await sight.shell.change(`${[...listing, ...(change.store === undefined ? [] : [`touch ${RESTART_MARK}`])].join('\n')}
+  await state.shell.change(`${[...listing, ...(change.store === undefined ? [] : [`touch ${RESTART_MARK}`])].join('\n')}
 code=0; [ ! -e /etc/${STORE_FILE} ] || [ -e /etc/${ADMINISTRATOR_FILE} ] || code=3
 ${trustCommand(change)} || code=$?
 [ $code = 3 ] || exit $code

@@ -1,23 +1,23 @@
 import { basename, join } from 'node:path'
 import { ExitCode } from '@windrose/terminal'
 import { formatList } from '@windrose/text'
-import { AUTHORITY, isAmong, readCertificates } from '../folder/authorities.ts'
+import { AUTHORITY, isCertificateAmong, readCertificates } from '../folder/authorities.ts'
 import { replaceAddresses } from '../folder/edits/replace-addresses.ts'
 import { Unit } from '../folder/machine-folder.ts'
-import { type Member, machineOf } from '../folder/member.ts'
+import { type FleetMember, machineOf } from '../folder/member.ts'
 import { isServer } from '../folder/read-folder.ts'
-import { unitsOf } from '../remote/look.ts'
-import type { Leaving, Telling } from '../steps/work.ts'
-import type { Choices } from './files/choices.ts'
-import type { Findings } from './findings.ts'
+import { unitsOf } from '../remote/inspect-machine.ts'
+import type { Leaving, MembershipUpdate } from '../steps/pending-work.ts'
+import type { FileChoices } from './files/choices.ts'
+import type { SyncFindings } from './findings.ts'
 import { Membership } from './membership.ts'
 import { trustedBy } from './renewal.ts'
 import type { AskZones } from './resolvers.ts'
-import { judgeMemory, type Memory, type ZoneServers } from './resolvers.ts'
-import { isSetUp, type Machine, type SeenMachine, type Survey } from './survey.ts'
+import { judgeMemory, type ResolverMemory, type ZoneServers } from './resolvers.ts'
+import { type FleetMachine, type FleetSurvey, isSetUp, type SeenMachine } from './survey.ts'
 
 /** What the user's flags allow a sync to do. */
-export interface Permits extends Choices {
+export interface Permits extends FileChoices {
   readonly allowDowngrade?: boolean
   readonly clientsTrustCa?: boolean
 }
@@ -31,30 +31,30 @@ export interface MemberPlan {
   /** The members that it sets up. */
   readonly bare: readonly SeenMachine[]
   /** The members that it leaves alone. */
-  readonly skipped: readonly Machine[]
-  readonly unknown: readonly Member[]
+  readonly skipped: readonly FleetMachine[]
+  readonly unknown: readonly FleetMember[]
   readonly model: SeenMachine | undefined
-  readonly trusted: readonly Telling[]
+  readonly trusted: readonly MembershipUpdate[]
   readonly departures: readonly Departure[]
 }
 
 /** A removed machine, and what this run does about it. */
 export interface Departure {
-  readonly machine: Machine
+  readonly machine: FleetMachine
   /** Undefined while it must go on answering. */
   readonly leaving: Leaving | undefined
-  readonly memory: Memory | undefined
+  readonly memory: ResolverMemory | undefined
   /** Whether the records of its name belong to a successor. */
   readonly isReplaced: boolean
 }
 
 interface Context extends Permits {
-  readonly findings: Findings
+  readonly findings: SyncFindings
   readonly askZones: AskZones
 }
 
 /** Decides who joins, stays and leaves in one run. */
-export async function planMembers(survey: Survey, context: Context): Promise<MemberPlan> {
+export async function planMembers(survey: FleetSurvey, context: Context): Promise<MemberPlan> {
   const { findings } = context
   const membership = new Membership(survey)
   const accepted = survey.members.filter((machine): machine is SeenMachine => {
@@ -73,12 +73,18 @@ export async function planMembers(survey: Survey, context: Context): Promise<Mem
       'if a machine that cannot be reached is dead or stolen, run "windrose fleet remove NAME --lost". If it has a new address, run "windrose fleet move NAME ADDRESS"',
     )
   const running = accepted.filter(isSetUp)
-  const answering = survey.leavers.filter(isSetUp).filter((one) => one.sight.status && membership.isTrustedOn(one, one))
+  const answering = survey.leavers
+    .filter(isSetUp)
+    .filter((leaver) => leaver.state.status && membership.isTrustedOn(leaver, leaver))
   const serving = [...running, ...answering]
-  const models = serving.filter(({ sight }) => sight.status !== undefined)
+  const models = serving.filter(({ state }) => state.status !== undefined)
   const model =
     models.find(
-      (one) => one.sight.status?.ready && !one.sight.baseline && one.phase !== 'joining' && !membership.isBehind(one),
+      (server) =>
+        server.state.status?.ready &&
+        !server.state.baseline &&
+        server.phase !== 'joining' &&
+        !membership.isBehind(server),
     ) ?? models[0]
   const departures = await planDepartures(survey, membership, { running, model }, context)
   const bare = accepted.filter((machine) => {
@@ -88,7 +94,7 @@ export async function planMembers(survey: Survey, context: Context): Promise<Mem
     if (obstacle !== undefined) findings.block(`${machine.name} is not set up: ${obstacle}`)
     return obstacle === undefined
   })
-  const taking: readonly Machine[] = [...running, ...bare]
+  const taking: readonly FleetMachine[] = [...running, ...bare]
   const trusted = taking.flatMap((machine) => membership.findTrust(machine, serving) ?? [])
   const { unknown } = membership
   if (unknown.length > 0)
@@ -99,7 +105,7 @@ export async function planMembers(survey: Survey, context: Context): Promise<Mem
     running,
     serving,
     bare,
-    skipped: survey.members.filter((one) => !taking.includes(one)),
+    skipped: survey.members.filter((machine) => !taking.includes(machine)),
     unknown,
     model,
     trusted,
@@ -108,7 +114,7 @@ export async function planMembers(survey: Survey, context: Context): Promise<Mem
 }
 
 async function planDepartures(
-  { fleet, leavers }: Survey,
+  { fleet, leavers }: FleetSurvey,
   membership: Membership,
   { running, model }: Pick<MemberPlan, 'running' | 'model'>,
   { findings, askZones }: Context,
@@ -116,19 +122,19 @@ async function planDepartures(
   const departures: Departure[] = []
   let zones: readonly ZoneServers[] | undefined
   for (const machine of leavers) {
-    const { member, name, phase, sight } = machine
-    const telling = membership.findDistrust(
+    const { member, name, phase, state } = machine
+    const membershipUpdate = membership.findDistrust(
       machine,
       phase === 'leaving' && isServer(member) ? running : membership.listers,
     )
-    if (phase === 'retired' && telling.machines.length === 0) continue
+    if (phase === 'retired' && membershipUpdate.machines.length === 0) continue
     // A unit that is enabled may only be restarting.
     const isItself = isSetUp(machine) && membership.isTrustedOn(machine, machine)
-    const active = isItself ? [...machine.sight.activeUnits, ...machine.sight.enabledUnits] : []
-    const isOutOfReach = phase === 'leaving' && sight === undefined && telling.machines.length > 0
-    let memory: Memory | undefined
+    const active = isItself ? [...machine.state.activeUnits, ...machine.state.enabledUnits] : []
+    const isOutOfReach = phase === 'leaving' && state === undefined && membershipUpdate.machines.length > 0
+    let memory: ResolverMemory | undefined
     if (isServer(member) && (isOutOfReach || active.includes(Unit.server))) {
-      zones ??= await askZones(model?.sight.status?.zones.map(({ apex }) => apex) ?? [fleet.zone])
+      zones ??= await askZones(model?.state.status?.zones.map(({ apex }) => apex) ?? [fleet.zone])
       memory = judgeMemory(machine, fleet.zone, zones, Date.now())
     }
     const isNeeded = isServer(member) && (isOutOfReach || isItself) && !canTakeOver(running, machine, fleet.otherStores)
@@ -139,7 +145,7 @@ async function planDepartures(
         `${name} cannot be reached, so stop it yourself. If it is dead or stolen, run "windrose fleet remove ${basename(machine.folder)} --lost"`,
       )
     const isRunning = unitsOf(member).some((unit) => active.includes(unit))
-    const leaving = { ...telling, member, isLost: phase !== 'leaving', isRunning, mustWait: false }
+    const leaving = { ...membershipUpdate, member, isLost: phase !== 'leaving', isRunning, mustWait: false }
     departures.push({
       machine,
       memory,
@@ -151,34 +157,38 @@ async function planDepartures(
 }
 
 /** Why a server cannot move yet. */
-function findMissingAddress({ name, moving, sight }: Machine): string | undefined {
-  if (moving === undefined || sight?.identity === undefined) return undefined
-  const listen = [sight.settings.listen ?? []].flat().join(' ')
+function findMissingAddress({ name, moving, state }: FleetMachine): string | undefined {
+  if (moving === undefined || state?.identity === undefined) return undefined
+  const listen = [state.settings.listen ?? []].flat().join(' ')
   const missing = Object.entries(moving.inner).flatMap(([from, to]) =>
-    replaceAddresses(listen, { [from]: to }) === listen || sight.addresses.includes(to) ? [] : to,
+    replaceAddresses(listen, { [from]: to }) === listen || state.addresses.includes(to) ? [] : to,
   )
   return missing.length === 0
     ? undefined
     : `${name} does not have ${formatList(missing)} yet. Add the address to its interface, and run this again. Behind NAT, run "windrose fleet move ${name} PUBLIC/PRIVATE"`
 }
 
-function canTakeOver(running: readonly SeenMachine[], { member }: Machine, otherStores: readonly string[]): boolean {
-  const ready = running.filter(({ sight }) => sight.status?.ready)
+function canTakeOver(
+  running: readonly SeenMachine[],
+  { member }: FleetMachine,
+  otherStores: readonly string[],
+): boolean {
+  const ready = running.filter(({ state }) => state.status?.ready)
   return ready.some(
-    ({ sight }) => member.store === undefined || otherStores.length > 0 || sight.activeUnits.includes(Unit.store),
+    ({ state }) => member.store === undefined || otherStores.length > 0 || state.activeUnits.includes(Unit.store),
   )
 }
 
 function findPackageObstacle(
-  { offer, sight }: SeenMachine,
+  { offer, state }: SeenMachine,
   running: readonly SeenMachine[],
   { allowDowngrade }: Permits,
 ): string | undefined {
   if (offer === undefined)
-    return sight.program === ''
+    return state.program === ''
       ? 'it has no windrose. Name the Debian package or the archive with --package'
       : undefined
-  const isOlder = [offer, ...running.map((one) => one.offer)].some((one) => one?.effect === 'downgrade')
+  const isOlder = [offer, ...running.map((machine) => machine.offer)].some((offered) => offered?.effect === 'downgrade')
   return (
     offer.problem ??
     (isOlder && !allowDowngrade ? `the package has ${offer.version}, which is older than what is installed` : undefined)
@@ -187,10 +197,10 @@ function findPackageObstacle(
 
 function findJoinObstacle(
   { name, member }: SeenMachine,
-  { fleet, members, leavers }: Survey,
+  { fleet, members, leavers }: FleetSurvey,
   { model, departures }: Pick<MemberPlan, 'model' | 'departures'>,
 ): string | undefined {
-  const sharesAddress = ({ member: other }: Machine): boolean =>
+  const sharesAddress = ({ member: other }: FleetMachine): boolean =>
     other.addresses?.some(({ address }) => member.addresses?.some((own) => own.address === address)) ?? false
   const former = departures.find(
     ({ machine, leaving }) =>
@@ -203,14 +213,16 @@ function findJoinObstacle(
   if (model === undefined) {
     // A machine that starts from the folder alone would bring back the first configuration and tokens.
     const unasked = [...members, ...leavers.filter(({ phase }) => phase === 'leaving')].filter(
-      (one) => isServer(one.member) && (one.sight === undefined || isSetUp(one)),
+      (machine) => isServer(machine.member) && (machine.state === undefined || isSetUp(machine)),
     )
-    const names = formatList(unasked.map((one) => one.name))
+    const names = formatList(unasked.map((machine) => machine.name))
     return unasked.length === 0
       ? undefined
       : `${names} may have newer tokens and keys than this folder, and must not be left out`
   }
-  const isTrusted = readCertificates(join(fleet.dir, AUTHORITY.cert)).some((one) => isAmong(one, trustedBy(model)))
+  const isTrusted = readCertificates(join(fleet.dir, AUTHORITY.cert)).some((certificate) =>
+    isCertificateAmong(certificate, trustedBy(model)),
+  )
   return isTrusted || !isServer(member)
     ? undefined
     : `the fleet does not trust ${AUTHORITY.cert}. Get the present folder from your colleagues, or rebuild it with "windrose fleet recover"`

@@ -2,26 +2,27 @@ import { formatBuild } from '@windrose/api'
 import { withoutPassword } from '@windrose/system'
 import { formatFirst, formatList } from '@windrose/text'
 import { machineOf } from '../folder/member.ts'
-import { type Fleet, type FolderMember, isServer } from '../folder/read-folder.ts'
-import { unitsOf } from '../remote/look.ts'
-import { NO_WORK, type Renewal, type Work } from '../steps/work.ts'
-import { planFiles } from './files/plan-files.ts'
-import type { Findings } from './findings.ts'
+import { type FleetFolder, type FolderMember, isServer } from '../folder/read-folder.ts'
+import { unitsOf } from '../remote/inspect-machine.ts'
+import { NO_WORK, type PendingWork, type Renewal } from '../steps/pending-work.ts'
+import { planFileUpdate } from './files/plan-files.ts'
+import type { SyncFindings } from './findings.ts'
 import type { MemberPlan, Permits } from './plan-members.ts'
 import { type AuthorityChange, keepsCertificateElsewhere } from './renewal.ts'
-import type { Machine, SeenMachine } from './survey.ts'
+import type { FleetMachine, SeenMachine } from './survey.ts'
 
 interface Context extends Permits {
-  readonly fleet: Fleet
-  readonly findings: Findings
+  readonly fleet: FleetFolder
+  readonly findings: SyncFindings
   readonly authority: AuthorityChange | undefined
   /** The machines that get new addresses in this run. */
   readonly moving: readonly FolderMember[]
-  readonly mayRestart: (machine: Machine) => boolean
+  readonly mayRestart: (machine: FleetMachine) => boolean
 }
 
 /** The work on running members: upgrades, restarts, edited files and renewals. */
-export interface Upkeep extends Pick<Work, 'installs' | 'stopped' | 'outdated' | 'unconfirmed' | 'edited' | 'renewal'> {
+export interface Upkeep
+  extends Pick<PendingWork, 'installs' | 'stopped' | 'outdated' | 'unconfirmed' | 'edited' | 'renewal'> {
   /** How far a renewal is after these steps. */
   readonly renewalState: 'open' | 'awaits clients' | 'done'
   /** What may have a certificate of the old authority that is not renewed. */
@@ -39,7 +40,7 @@ export function planUpkeep(plan: MemberPlan, context: Context): Upkeep {
     const none = { installs, edited, unconfirmed, stopped, outdated, needingOld: [] }
     return { ...none, renewal: { ...renewal, untrusting }, renewalState: 'open' }
   }
-  const unwell: Machine[] = skipped.filter(({ member, phase }) => isServer(member) && phase !== 'joining')
+  const unwell: FleetMachine[] = skipped.filter(({ member, phase }) => isServer(member) && phase !== 'joining')
   for (const machine of running) {
     const trouble = findTrouble(machine, plan)
     if (trouble === undefined) continue
@@ -50,13 +51,13 @@ export function planUpkeep(plan: MemberPlan, context: Context): Upkeep {
   const wanted = running.map((machine) => ({
     machine,
     offer: chooseOffer(machine, context),
-    ...planFiles(machine, plan, context),
+    ...planFileUpdate(machine, plan, context),
   }))
   const changing = wanted.filter(
     ({ offer, paths, removed }) => offer !== undefined || paths.length + removed.length > 0,
   )
   const held = changing.filter(({ machine }) => unwell.length > 0 && !unwell.includes(machine))
-  const due = changing.filter((one) => !held.includes(one) && mayRestart(one.machine))
+  const due = changing.filter((change) => !held.includes(change) && mayRestart(change.machine))
   if (held.length > 0) {
     const names = formatList(held.map(({ machine }) => machine.name))
     findings.block(
@@ -70,14 +71,18 @@ export function planUpkeep(plan: MemberPlan, context: Context): Upkeep {
     paths.length + removed.length > 0 ? { member, paths, removed } : [],
   )
   // These steps start the services themselves, and may be what they need to start.
-  const untouched = plan.serving.filter(({ member }) => ![...installs, ...edited].some((one) => one.member === member))
+  const untouched = plan.serving.filter(
+    ({ member }) => ![...installs, ...edited].some((change) => change.member === member),
+  )
   return {
     installs,
     edited,
-    unconfirmed: untouched.flatMap((one) => (one.sight.baseline && running.includes(one) ? one.member : [])),
+    unconfirmed: untouched.flatMap((machine) =>
+      machine.state.baseline && running.includes(machine) ? machine.member : [],
+    ),
     stopped: untouched.filter(isStopped).map(({ member }) => member),
     outdated: plan.serving
-      .filter((one) => one.sight.awaitsRestart || (untouched.includes(one) && runsEarlierProgram(one)))
+      .filter((machine) => machine.state.awaitsRestart || (untouched.includes(machine) && runsEarlierProgram(machine)))
       .map(({ member }) => member),
     ...planRenewal(plan, unwell, context),
   }
@@ -86,12 +91,12 @@ export function planUpkeep(plan: MemberPlan, context: Context): Upkeep {
 function findTrouble(machine: SeenMachine, { serving }: MemberPlan): string | undefined {
   const {
     member,
-    sight: { status, program },
+    state: { status, program },
   } = machine
   if (isStopped(machine)) return 'has a service that does not run'
-  if (machine.sight.baseline !== undefined) return 'was not seen to come back from its last change'
+  if (machine.state.baseline !== undefined) return 'was not seen to come back from its last change'
   if (!isServer(member)) {
-    const views = serving.flatMap(({ sight }) => sight.status ?? [])
+    const views = serving.flatMap(({ state }) => state.status ?? [])
     const isHeard = views.some(({ agents }) =>
       agents.some(({ vantage, state }) => vantage === member.vantage && state !== 'silent'),
     )
@@ -102,17 +107,17 @@ function findTrouble(machine: SeenMachine, { serving }: MemberPlan): string | un
   return runsEarlierProgram(machine) ? `runs ${formatBuild(status)}, but has ${program} installed` : undefined
 }
 
-function isStopped({ member, sight }: SeenMachine): boolean {
-  return unitsOf(member).some((unit) => !sight.activeUnits.includes(unit))
+function isStopped({ member, state }: SeenMachine): boolean {
+  return unitsOf(member).some((unit) => !state.activeUnits.includes(unit))
 }
 
 /** A restart into an older program would be a downgrade that nobody has asked this command for. */
-function runsEarlierProgram({ sight: { status, program } }: SeenMachine): boolean {
+function runsEarlierProgram({ state: { status, program } }: SeenMachine): boolean {
   if (status === undefined || formatBuild(status) === program) return false
   return status.version.localeCompare(program.split(' ')[0]!, 'en', { numeric: true }) <= 0
 }
 
-function chooseOffer({ name, offer }: SeenMachine, { findings, allowDowngrade }: Context): Machine['offer'] {
+function chooseOffer({ name, offer }: SeenMachine, { findings, allowDowngrade }: Context): FleetMachine['offer'] {
   if (offer === undefined || offer.effect === 'none') return undefined
   if (offer.problem !== undefined) findings.block(`${name} keeps its version: ${offer.problem}`)
   else if (offer.installed === '')
@@ -130,7 +135,7 @@ function chooseOffer({ name, offer }: SeenMachine, { findings, allowDowngrade }:
 /** A machine that does not trust the new authority would lose each store that gets a certificate from it. */
 function planRenewal(
   plan: MemberPlan,
-  unwell: readonly Machine[],
+  unwell: readonly FleetMachine[],
   context: Context,
 ): Pick<Upkeep, 'renewal' | 'renewalState' | 'needingOld'> {
   const { fleet, findings, authority, clientsTrustCa } = context
@@ -146,7 +151,7 @@ function planRenewal(
     needingOld,
   })
   if (authority === undefined) return only({})
-  const overtaken = plan.serving.find((one) => authority.isOvertaken(one))
+  const overtaken = plan.serving.find((machine) => authority.isOvertaken(machine))
   if (overtaken !== undefined) {
     findings.block(
       `no certificate is renewed: ${overtaken.name} has a certificate authority from another folder. Use that folder, or run "windrose fleet recover"`,

@@ -1,7 +1,7 @@
 import { appendFileSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { changeMachine } from '../folder/changes/change-machine.ts'
-import { Edits } from '../folder/edits/edits.ts'
+import { FileEdits } from '../folder/edits/edits.ts'
 import { readMachineFolder } from '../folder/machine-folder.ts'
 import { hashPassword, makeSecrets } from '../folder/member.ts'
 import { changeRemoved } from '../folder/removed-keys.ts'
@@ -29,7 +29,7 @@ import {
 import { noteSending } from './files/compare-files.ts'
 
 function tell(names, change) {
-  const edits = new Edits()
+  const edits = new FileEdits()
   for (const name of names) for (const edit of [changeRemoved, changeMachine]) edit(edits, join(etc, name), change)
   edits.write()
 }
@@ -103,9 +103,9 @@ test.each([
   ['NS records of gslb.example name it', { zone: { anywhere: ['198.51.100.53'] } }],
   ['are unknown .timeout', { zone: { problem: 'timeout' } }],
   ['may remember it until', {}],
-  ['may remember it until', { sights: { ns2: { activeUnits: [], status: undefined } } }],
-  ['may remember it until.*--lost', { sights: { ns2: null } }],
-  ['no other server and store are ready', { zone: { ttl: 0 }, sights: { ns1: null } }],
+  ['may remember it until', { states: { ns2: { activeUnits: [], status: undefined } } }],
+  ['may remember it until.*--lost', { states: { ns2: null } }],
+  ['no other server and store are ready', { zone: { ttl: 0 }, states: { ns1: null } }],
 ])('a server that leaves is neither stopped nor distrusted: "%s"', async (text, situation) => {
   await quietly(removeMachine, { machine: 'ns2' })
   expect(await plan(situation)).toMatchObject({
@@ -157,12 +157,12 @@ test.each([
     inTurn(() => writeFileSync(join(dir, 'ns1/windrose/redis.password'), 'x'), bare('ns1')),
     {},
   ],
-  ['a machine that does not have 203.0.113.53.*NAT', addServer, { sights: { ns3: { addresses: ['10.0.0.1'] } } }],
-  ['ssh leads to "ns9"', none, { sights: { ns2: { identity: 'ns9' } } }],
+  ['a machine that does not have 203.0.113.53.*NAT', addServer, { states: { ns3: { addresses: ['10.0.0.1'] } } }],
+  ['ssh leads to "ns9"', none, { states: { ns2: { identity: 'ns9' } } }],
   ['ns2 of another fleet', inTurn(otherFleet, () => copy(join(other, 'ns2'), join(etc, 'ns2'))), {}],
-  ['ns3 is left out: no route', addServer, { sights: { ns3: null } }],
-  ['it has no windrose', addServer, { sights: { ns3: { program: '' } } }],
-  ['ns2 may have newer tokens', bare('ns1'), { sights: { ns2: null } }],
+  ['ns3 is left out: no route', addServer, { states: { ns3: null } }],
+  ['it has no windrose', addServer, { states: { ns3: { program: '' } } }],
+  ['ns2 may have newer tokens', bare('ns1'), { states: { ns2: null } }],
   ['does not trust operator/ca.crt', inTurn(otherFleet, takeAuthority, addServer), {}],
   ['ns3 is not set up: .* older.*--allow-downgrade', addServer, { offer: { ...OFFER, effect: 'downgrade' } }],
   [
@@ -171,14 +171,14 @@ test.each([
     { offer: { ...OFFER, problem: 'for arm64' } },
   ],
   ['not from this kind of package', none, { offer: { ...OFFER, installed: '' } }],
-  ['ns1 and agent-sin yet: first repair or remove ns2', none, { offer: OFFER, sights: { ns2: null } }],
+  ['ns1 and agent-sin yet: first repair or remove ns2', none, { offer: OFFER, states: { ns2: null } }],
   [
     'ns2 is not ready: it waits for x',
     none,
-    { sights: { ns2: { status: { ...STATUS, ready: false, waitingFor: ['x'] } } } },
+    { states: { ns2: { status: { ...STATUS, ready: false, waitingFor: ['x'] } } } },
   ],
-  ['ns2 does not respond', none, { sights: { ns2: { status: undefined } } }],
-  ['agent-sin is heard by no server', none, { sights: { ns2: null, ns1: { status: { ...STATUS, agents: [] } } } }],
+  ['ns2 does not respond', none, { states: { ns2: { status: undefined } } }],
+  ['agent-sin is heard by no server', none, { states: { ns2: null, ns1: { status: { ...STATUS, agents: [] } } } }],
   [
     'authority from another folder',
     inTurn(
@@ -200,7 +200,7 @@ test.each([
   await quietly(removeMachine, { machine: 'ns2', lost })
   await addServer({ server: ['ns2@iad=203.0.113.53'] })
   prepare()
-  const { tasks, errors } = await plan({ sights: { '198.51.100.53': null } })
+  const { tasks, errors } = await plan({ states: { '198.51.100.53': null } })
   expect([tasks.includes('set up ns2'), errors]).toEqual([false, expect.stringContaining(text)])
 })
 
@@ -210,7 +210,7 @@ test('the stores get new certificates only when all members can trust them, and 
   const stages = [`add authority ${ALL}`, 'renew store ns1,ns2', 'renew api ns1,ns2', `drop authority ${ALL}`]
   expect((await plan({ clientsTrustCa: true })).tasks).toEqual(stages)
   expect((await plan()).tasks).toEqual(stages.slice(0, 2))
-  expect((await plan({ clientsTrustCa: true, sights: { 'agent-sin': null } })).tasks).toEqual(['add authority ns1,ns2'])
+  expect((await plan({ clientsTrustCa: true, states: { 'agent-sin': null } })).tasks).toEqual(['add authority ns1,ns2'])
   tell(ALL, { member: NS3, joins: newKey() })
   expect((await plan()).tasks).toEqual(stages.slice(0, 1))
   expect((await plan({ clientsTrustCa: true })).tasks).toEqual(stages.slice(0, 3))
@@ -236,7 +236,7 @@ test('a member that is left alone still learns of a lost one', async () => {
 test('a server starts from its folder alone only if all others are lost, and the user is told what it lacks', async () => {
   await addServer({ store: true })
   for (const machine of ['ns1', 'ns2']) await quietly(removeMachine, { machine })
-  expect((await plan({ sights: { ns1: null, ns2: null } })).errors).toContain('ns1 and ns2 may have newer tokens')
+  expect((await plan({ states: { ns1: null, ns2: null } })).errors).toContain('ns1 and ns2 may have newer tokens')
   for (const machine of ['ns1', 'ns2']) await quietly(removeMachine, { machine, lost: true })
   const { tasks, steps } = await plan()
   expect([tasks.includes('set up ns3'), steps[0].text]).toEqual([true, expect.stringContaining('starts with gslb/')])
@@ -248,12 +248,12 @@ test('a setup that a loss of power has cut short is repeated', async () => {
   const files = sightOf('ns3').files.set('windrose/.setup/installed.json', {
     content: Buffer.from('{\n  "digests": {},'),
   })
-  expect((await plan({ sights: { ns3: { files } } })).tasks).toEqual(['set up ns3', 'await ns3'])
+  expect((await plan({ states: { ns3: { files } } })).tasks).toEqual(['set up ns3', 'await ns3'])
 })
 
 test('a retry takes no change to the next machine until the last one was seen to come back', async () => {
-  const { tasks } = await plan({ offer: OFFER, sights: { ns2: { baseline: {} } } })
-  expect([tasks, (await plan({ sights: { ns2: { baseline: {} } } })).tasks]).toEqual([['install ns2'], ['confirm ns2']])
+  const { tasks } = await plan({ offer: OFFER, states: { ns2: { baseline: {} } } })
+  expect([tasks, (await plan({ states: { ns2: { baseline: {} } } })).tasks]).toEqual([['install ns2'], ['confirm ns2']])
 })
 
 test('a lost server in an included file stays an error until that is corrected', async () => {
@@ -271,13 +271,13 @@ test('a server with a mistyped address leaves at once, and its successor keeps i
   writeFileSync(join(dir, 'ns3/sync.json'), JSON.stringify({ phase: 'joining', agreed: { a: 'b' } }))
   await quietly(removeMachine, { machine: 'ns3' })
   await addServer({ server: ['ns3@sin=203.0.113.53'] })
-  const sights = { '203.0.113.35': null }
-  expect(await plan({ sights })).toMatchObject({
+  const states = { '203.0.113.35': null }
+  expect(await plan({ states })).toMatchObject({
     tasks: [`tell ${ALL}`],
     notes: expect.stringContaining('remove ns3.removed --lost'),
   })
   await quietly(removeMachine, { machine: 'ns3.removed', lost: true })
-  const { tasks, steps } = await plan({ sights })
+  const { tasks, steps } = await plan({ states })
   expect([tasks.includes('set up ns3'), steps.find(({ text }) => text.startsWith('Remove these')).lines]).toEqual([
     true,
     ['ns3.gslb.example. 300 IN A 203.0.113.35'],
@@ -300,7 +300,7 @@ test('the only server that answers is not restarted for a replacement that is le
 })
 
 test('the only server that answers gets no new version, even if it is unwell itself, unless the fleet has no other', async () => {
-  const situation = { offer: OFFER, sights: { ns1: null, ns2: { activeUnits: ['windrose'] } } }
+  const situation = { offer: OFFER, states: { ns1: null, ns2: { activeUnits: ['windrose'] } } }
   expect((await plan(situation)).tasks).toEqual(['start ns2', 'await ns2'])
   await quietly(removeMachine, { machine: 'ns1', lost: true })
   expect((await plan({ offer: OFFER })).tasks).toContain('install ns2,agent-sin')

@@ -1,49 +1,49 @@
 import { join } from 'node:path'
 import { asFailure } from '@windrose/terminal'
 import { formatList } from '@windrose/text'
-import type { Move, PublishedMove } from '../folder/changes/change-settings.ts'
+import type { MemberMove, PublishedMove } from '../folder/changes/change-settings.ts'
 import { derive } from '../folder/derived/derive.ts'
 import type { TokenList } from '../folder/derived/token-list.ts'
 import { takesRevisions } from '../folder/edits/edits.ts'
 import { FLEET_FOLDER } from '../folder/layout.ts'
 import { writeProgress } from '../folder/machine-progress.ts'
-import { type Member, machineOf } from '../folder/member.ts'
-import { type FolderServer, isServer, membersOf } from '../folder/read-folder.ts'
+import { type FleetMember, machineOf } from '../folder/member.ts'
+import { type FolderServer, fleetMembers, isServer } from '../folder/read-folder.ts'
 import { FLEET_FILE } from '../folder/revision/pulled-header.ts'
 import { listSteps } from '../steps/list-steps.ts'
-import type { Step } from '../steps/step.ts'
-import { CATCH_UP, endRenewal, TELL_CLIENTS } from '../steps/upkeep-steps.ts'
-import type { Readdressing } from '../steps/work.ts'
+import type { Readdressing } from '../steps/pending-work.ts'
+import type { FleetStep } from '../steps/step.ts'
+import { CATCH_UP, endRenewalStep, TELL_CLIENTS } from '../steps/upkeep-steps.ts'
 import { planAddresses } from './addresses/plan-addresses.ts'
 import { compareFiles } from './files/compare-files.ts'
 import { planTokens, type TokenPlan } from './files/plan-tokens.ts'
-import { Findings } from './findings.ts'
+import { SyncFindings } from './findings.ts'
 import { guardLastServer } from './last-server.ts'
 import { type MemberPlan, type Permits, planMembers } from './plan-members.ts'
 import { planUpkeep } from './plan-upkeep.ts'
 import { AuthorityChange } from './renewal.ts'
 import type { AskZones } from './resolvers.ts'
 import { editRevision, fetchRevision, isInForce } from './revision.ts'
-import type { Survey } from './survey.ts'
+import type { FleetSurvey } from './survey.ts'
 
 /** What one look at the fleet has found to do. */
-export interface Plan extends Survey, MemberPlan {
-  readonly steps: readonly Step[]
-  readonly findings: Findings
+export interface SyncPlan extends FleetSurvey, MemberPlan {
+  readonly steps: readonly FleetStep[]
+  readonly findings: SyncFindings
   readonly readdressing: Readdressing
   readonly authority: AuthorityChange | undefined
   /** What the running servers add to the tokens of the folder. */
   readonly foundTokens: TokenList
   /** All members after the steps, also those without a folder. */
-  readonly staying: readonly Member[]
+  readonly staying: readonly FleetMember[]
   /** Writes into the folder what is finished. It is for a plan without tasks. */
   remember(): void
 }
 
 /** It changes nothing. */
-export async function makePlan(survey: Survey, permits: Permits, askZones: AskZones): Promise<Plan> {
+export async function makePlan(survey: FleetSurvey, permits: Permits, askZones: AskZones): Promise<SyncPlan> {
   const { fleet } = survey
-  const findings = new Findings()
+  const findings = new SyncFindings()
   const authority = AuthorityChange.of(fleet.dir)
   const context = { ...permits, fleet, findings, authority, askZones }
   const plan = await planMembers(survey, context)
@@ -55,7 +55,7 @@ export async function makePlan(survey: Survey, permits: Permits, askZones: AskZo
     mayRestart,
   })
   const { model, bare, departures } = plan
-  const staying = [...membersOf(fleet), ...plan.unknown]
+  const staying = [...fleetMembers(fleet), ...plan.unknown]
   const moves = await findMoves(plan, fleet.zone, staying, findings).catch((error: unknown) => {
     findings.block(`the zones stay as they are: on ${model!.name}, ${asFailure(error).message}`)
     return []
@@ -79,10 +79,10 @@ export async function makePlan(survey: Survey, permits: Permits, askZones: AskZo
     readdressing,
     mayRestart: (member) => mayRestart({ member }),
     tokens: tokens.updates,
-    lacksRevisions: !takesRevisions(model?.sight.settings ?? {}),
+    lacksRevisions: !takesRevisions(model?.state.settings ?? {}),
   })
   if (renewalState === 'awaits clients') steps.push(TELL_CLIENTS)
-  if (renewalState === 'done') steps.push(endRenewal(needingOld))
+  if (renewalState === 'done') steps.push(endRenewalStep(needingOld))
   const startsFromFolder = fleet.sharesNothing ? model !== undefined : model === undefined && departures.length > 0
   if (startsFromFolder && bare.some(({ member }) => isServer(member))) steps.unshift(CATCH_UP)
   const remember = (): void => {
@@ -102,20 +102,20 @@ export async function makePlan(survey: Survey, permits: Permits, askZones: AskZo
 async function findMoves(
   { running, bare, departures, model }: MemberPlan,
   zone: string,
-  staying: readonly Member[],
-  findings: Findings,
+  staying: readonly FleetMember[],
+  findings: SyncFindings,
 ): Promise<readonly PublishedMove[]> {
   const joining = [...running, ...bare].filter(({ phase }) => phase === 'joining')
   const leaving = departures.filter(
     ({ machine: { name, phase }, isReplaced }) =>
-      phase !== 'retired' && (!isReplaced || joining.some((one) => one.name === name)),
+      phase !== 'retired' && (!isReplaced || joining.some((machine) => machine.name === name)),
   )
-  const moves: Move[] = [
+  const moves: MemberMove[] = [
     ...joining.map(({ member }) => ({ member, isJoining: true })),
     ...leaving.map(({ machine: { member } }) => ({ member, isJoining: false })),
   ]
   if (model === undefined || moves.length === 0) return []
-  const edited = editRevision(await fetchRevision(model.sight.shell), zone, moves, staying)
+  const edited = editRevision(await fetchRevision(model.state.shell), zone, moves, staying)
   for (const { member, files } of edited.remnants) {
     findings.block(
       `${member.name} still has an NS record in ${formatList(files)}, because sync edits no included file or zone. Correct the name servers there and in the parents, and apply that`,
@@ -129,9 +129,9 @@ async function findMoves(
 }
 
 /** A running server does not get gslb/ from this command. */
-async function noteUnapplied(dir: string, { model }: MemberPlan, findings: Findings): Promise<void> {
-  if (model === undefined || !takesRevisions(model.sight.settings)) return
-  const revision = await fetchRevision(model.sight.shell).catch(asFailure)
+async function noteUnapplied(dir: string, { model }: MemberPlan, findings: SyncFindings): Promise<void> {
+  if (model === undefined || !takesRevisions(model.state.settings)) return
+  const revision = await fetchRevision(model.state.shell).catch(asFailure)
   if (!('texts' in revision) || isInForce(dir, revision)) return
   findings.differ(
     1,
@@ -141,12 +141,12 @@ async function noteUnapplied(dir: string, { model }: MemberPlan, findings: Findi
 
 /** A machine has joined or left when the zones and all members know it. */
 function rememberProgress(
-  { members }: Survey,
+  { members }: FleetSurvey,
   { running, departures }: MemberPlan,
   moves: readonly PublishedMove[],
   tokens: TokenPlan,
 ): void {
-  const isKnown = (member: Member): boolean => moves.some((move) => move.member === member)
+  const isKnown = (member: FleetMember): boolean => moves.some((move) => move.member === member)
   for (const machine of running) {
     const { member, folder, phase } = machine
     writeProgress(folder, {

@@ -1,5 +1,5 @@
 import { formatFirst } from '@windrose/text'
-import type { Machine } from './survey.ts'
+import type { FleetMachine } from './survey.ts'
 
 /** What resolvers learn of the name servers of one zone. */
 export interface ZoneServers {
@@ -16,19 +16,24 @@ export interface ZoneServers {
 export type AskZones = (apexes: readonly string[]) => Promise<readonly ZoneServers[]>
 
 /** Whether resolvers may still remember a removed server. */
-export interface Memory {
+export interface ResolverMemory {
   /** Why resolvers may still ask the server, and what to do. Undefined if they have forgotten it. */
   readonly reason: string | undefined
   /** The zones whose parents still name it, or cannot be asked. */
   readonly parents: readonly string[]
-  /** The next value of `Progress.forgottenAt`. */
+  /** The next value of `SyncProgress.forgottenAt`. */
   readonly forgottenAt: number | undefined
 }
 
 /** Nobody knows when a record was deleted, so its TTL counts from the first look that does not find it. */
-export function judgeMemory(leaver: Machine, zone: string, zones: readonly ZoneServers[], nowMs: number): Memory {
+export function judgeMemory(
+  leaver: FleetMachine,
+  zone: string,
+  zones: readonly ZoneServers[],
+  nowMs: number,
+): ResolverMemory {
   const own = [`${leaver.name}.${zone}.`, ...(leaver.member.addresses ?? []).map(({ address }) => address)]
-  const isIn = (words: readonly string[]): boolean => own.some((one) => words.includes(one))
+  const isIn = (words: readonly string[]): boolean => own.some((word) => words.includes(word))
   const parents = zones.flatMap(({ apex, inParent, problem }) => (isIn(inParent) || problem ? apex : []))
   const naming = zones.flatMap(({ apex, anywhere }) => (isIn(anywhere) ? apex : []))
   if (naming.length > 0) {

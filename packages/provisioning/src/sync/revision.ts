@@ -4,17 +4,17 @@ import { layOutRevision, octetsOfText, packBareRevision } from '@windrose/config
 import { CommandFailure, userName } from '@windrose/terminal'
 import { printableText } from '@windrose/text'
 import type { PublishedMove } from '../folder/changes/change-settings.ts'
-import { changeSettings, type Move } from '../folder/changes/change-settings.ts'
-import { Edits } from '../folder/edits/edits.ts'
+import { changeSettings, type MemberMove } from '../folder/changes/change-settings.ts'
+import { FileEdits } from '../folder/edits/edits.ts'
 import { type NewAddresses, replaceAddresses } from '../folder/edits/replace-addresses.ts'
 import { FLEET_FOLDER } from '../folder/layout.ts'
-import { type Member, machineOf } from '../folder/member.ts'
-import type { Fleet } from '../folder/read-folder.ts'
+import { type FleetMember, machineOf } from '../folder/member.ts'
+import type { FleetFolder } from '../folder/read-folder.ts'
 import { readBase, writeBase } from '../folder/revision/folder-base.ts'
 import { layOut } from '../folder/revision/lay-out.ts'
 import { FLEET_FILE } from '../folder/revision/pulled-header.ts'
 import type { Shell } from '../remote/shell.ts'
-import { quote } from '../remote/ssh-session.ts'
+import { quoteForShell } from '../remote/ssh-session.ts'
 import { changeWith } from '../remote/transfer.ts'
 
 /* `fleet sync` never applies gslb/, which may be outdated or half edited. It makes its few edits in the revision in force. */
@@ -58,20 +58,20 @@ interface Edited {
   /** The new texts. */
   readonly changed: ReadonlyMap<string, string>
   /** The servers that leave, with the files that still have their NS records. */
-  readonly remnants: readonly { readonly member: Member; readonly files: readonly string[] }[]
+  readonly remnants: readonly { readonly member: FleetMember; readonly files: readonly string[] }[]
 }
 
 /** `staying` are all members after these moves. */
 export function editRevision(
   { texts }: Pick<Revision, 'texts'>,
   zone: string,
-  moves: readonly Move[],
-  staying: readonly Member[],
+  moves: readonly MemberMove[],
+  staying: readonly FleetMember[],
 ): Edited {
   const edited = new Map(texts)
   // A new server needs a model in the zone, which may be one that leaves. Only a namesake must leave first.
-  const rankOf = ({ member, isJoining }: Move): number =>
-    isJoining ? 1 : staying.some((one) => machineOf(one) === machineOf(member)) ? 0 : 2
+  const rankOf = ({ member, isJoining }: MemberMove): number =>
+    isJoining ? 1 : staying.some((stayer) => machineOf(stayer) === machineOf(member)) ? 0 : 2
   const published = moves
     .toSorted((a, b) => rankOf(a) - rankOf(b))
     .map((move) => {
@@ -103,19 +103,19 @@ export function editRevision(
 }
 
 interface Publication {
-  readonly moves: readonly Move[]
-  readonly staying: readonly Member[]
+  readonly moves: readonly MemberMove[]
+  readonly staying: readonly FleetMember[]
   readonly reason: string
 }
 
 /** Applies a revision in which servers and agents have joined or left. */
 export function publishMoves(
   shell: Shell,
-  { dir, zone }: Fleet,
+  { dir, zone }: FleetFolder,
   { moves, staying, reason }: Publication,
 ): Promise<void> {
   const isInFolder = (): boolean => {
-    const own = new Edits()
+    const own = new FileEdits()
     for (const move of moves) changeSettings({ files: own, dir: join(dir, FLEET_FOLDER), zone }, move, staying)
     return own.files.length === 0
   }
@@ -133,7 +133,12 @@ export function editAddresses({ texts }: Revision, addresses: NewAddresses): Rea
 }
 
 /** Applies a revision with the new addresses. */
-export function publishAddresses(shell: Shell, { dir }: Fleet, addresses: NewAddresses, reason: string): Promise<void> {
+export function publishAddresses(
+  shell: Shell,
+  { dir }: FleetFolder,
+  addresses: NewAddresses,
+  reason: string,
+): Promise<void> {
   // `fleet move` has made the same edits in gslb/.
   return publish(shell, dir, { edit: (revision) => editAddresses(revision, addresses), isInFolder: () => true, reason })
 }
@@ -152,9 +157,9 @@ async function publish(shell: Shell, top: string, { edit, isInFolder, reason }: 
   if (changed.size === 0) return
   const files = new Map(changed.entries().map(([path, text]) => [`edited/${path}`, { content: octetsOfText(text) }]))
   const script = `pulled=$(windrose config pull "$dir/pulled" --json)
-echo "$pulled" | grep -qF ${quote(`"head": ${JSON.stringify(revision.body.head)}`)} || { echo "another apply came in between"; exit 1; }
+echo "$pulled" | grep -qF ${quoteForShell(`"head": ${JSON.stringify(revision.body.head)}`)} || { echo "another apply came in between"; exit 1; }
 cp -rT "$dir/edited" "$dir/pulled"
-windrose apply "$dir/pulled/${FLEET_FILE}" --yes --reason ${quote(printableText(`${reason} (fleet sync by ${userName()})`, 200))}`
+windrose apply "$dir/pulled/${FLEET_FILE}" --yes --reason ${quoteForShell(printableText(`${reason} (fleet sync by ${userName()})`, 200))}`
   await changeWith(shell, files, script)
 
   // The operator's next apply from a pulled gslb/ must not be refused for edits that the folder has.

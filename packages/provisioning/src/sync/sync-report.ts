@@ -1,11 +1,11 @@
 import { basename } from 'node:path'
-import { ExitCode, print, printJson, printNote, table } from '@windrose/terminal'
+import { ExitCode, formatColumns, print, printJson, printNote } from '@windrose/terminal'
 import { formatCount } from '@windrose/text'
 import type { Derivation } from '../folder/derived/server-folder.ts'
-import { formatSteps, type Step, stepBody, titleOf } from '../steps/step.ts'
-import type { Findings } from './findings.ts'
-import type { Plan } from './plan.ts'
-import type { Machine } from './survey.ts'
+import { type FleetStep, formatSteps, stepBody, titleOf } from '../steps/step.ts'
+import type { SyncFindings } from './findings.ts'
+import type { SyncPlan } from './plan.ts'
+import type { FleetMachine } from './survey.ts'
 
 interface Output {
   readonly json?: boolean
@@ -13,7 +13,7 @@ interface Output {
 }
 
 /** Shows what was seen, and what will be done. */
-export function printPlan({ members, departures, steps, findings, model }: Plan, { json, dryRun }: Output): void {
+export function printPlan({ members, departures, steps, findings, model }: SyncPlan, { json, dryRun }: Output): void {
   if (json && dryRun) {
     printBody(steps, findings)
     return
@@ -21,9 +21,9 @@ export function printPlan({ members, departures, steps, findings, model }: Plan,
   const show = json ? printNote : print
   const machines = [...members, ...departures.map(({ machine }) => machine)]
   show(
-    table(
+    formatColumns(
       ['machine', 'version', 'state'],
-      machines.map((one) => [basename(one.folder), one.sight?.program || '-', stateOf(one)]),
+      machines.map((machine) => [basename(machine.folder), machine.state?.program || '-', stateOf(machine)]),
     ),
   )
   const before = steps.filter(({ isPreparation }) => isPreparation)
@@ -31,14 +31,14 @@ export function printPlan({ members, departures, steps, findings, model }: Plan,
     show(`\nBefore you go on:\n${before.map(({ text }) => text.replaceAll(/^/gm, '  ')).join('\n')}`)
   const tasks = steps.filter(({ task }) => task !== undefined)
   show(
-    `\nSteps${model === undefined ? '' : ', on one machine at a time'}:\n${tasks.map((one, i) => `  ${i + 1}. ${titleOf(one)}`).join('\n')}\n`,
+    `\nSteps${model === undefined ? '' : ', on one machine at a time'}:\n${tasks.map((step, i) => `  ${i + 1}. ${titleOf(step)}`).join('\n')}\n`,
   )
   if (dryRun) printUsersSteps(steps)
   printFindings(findings, dryRun ? 'error' : 'warning')
 }
 
 /** Shows what is left after these steps. */
-export function printOutcome(steps: readonly Step[], findings: Findings, { json }: Output): void {
+export function printOutcome(steps: readonly FleetStep[], findings: SyncFindings, { json }: Output): void {
   if (json) {
     printBody(steps, findings)
     return
@@ -67,30 +67,30 @@ export function printDerivation(derivation: Derivation, { json }: Output): ExitC
   return errors.length === 0 ? ExitCode.done : ExitCode.refused
 }
 
-function stateOf({ phase, sight, failure }: Machine): string {
+function stateOf({ phase, state, failure }: FleetMachine): string {
   if (phase === 'lost' || phase === 'retired') return 'removed, not contacted'
   if (phase === 'leaving') return 'leaving'
-  if (failure !== undefined || sight === undefined) return 'left out'
-  if (sight.identity === undefined) return 'not set up'
-  const kinds = [...new Set(sight.status?.problems.map(({ kind }) => kind))]
-  return `${sight.status?.ready ? 'ready' : 'set up'}${kinds.length === 0 ? '' : `, reports ${kinds.join(', ')}`}`
+  if (failure !== undefined || state === undefined) return 'left out'
+  if (state.identity === undefined) return 'not set up'
+  const kinds = [...new Set(state.status?.problems.map(({ kind }) => kind))]
+  return `${state.status?.ready ? 'ready' : 'set up'}${kinds.length === 0 ? '' : `, reports ${kinds.join(', ')}`}`
 }
 
-function printUsersSteps(steps: readonly Step[]): void {
+function printUsersSteps(steps: readonly FleetStep[]): void {
   const own = withoutRepeats(steps).filter(({ task, isPreparation }) => task === undefined && !isPreparation)
   if (own.length > 0) print(`Only you can do these steps:\n\n${formatSteps(own)}\n`)
 }
 
-function printFindings({ notes, obstacles }: Findings, level: string): void {
+function printFindings({ notes, obstacles }: SyncFindings, level: string): void {
   for (const note of notes) printNote(`note: ${note}`)
   for (const { message } of obstacles) printNote(`${level}: ${message}`)
 }
 
-function printBody(steps: readonly Step[], { notes, obstacles }: Findings): void {
+function printBody(steps: readonly FleetStep[], { notes, obstacles }: SyncFindings): void {
   printJson({ steps: withoutRepeats(steps).map(stepBody), notes, errors: obstacles.map(({ message }) => message) })
 }
 
 /** Each look lists the user's steps again. */
-function withoutRepeats(steps: readonly Step[]): Step[] {
-  return [...new Map(steps.map((one) => [[one.text, ...one.lines].join('\n'), one])).values()]
+function withoutRepeats(steps: readonly FleetStep[]): FleetStep[] {
+  return [...new Map(steps.map((step) => [[step.text, ...step.lines].join('\n'), step])).values()]
 }

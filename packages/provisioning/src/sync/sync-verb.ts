@@ -1,19 +1,19 @@
 import { CommandFailure, confirm, ExitCode, pause, progress } from '@windrose/terminal'
 import { isClusterFolder } from '../clusters/cluster-folder.ts'
 import { derive } from '../folder/derived/derive.ts'
-import { NO_TOKENS } from '../folder/derived/token-list.ts'
+import { NO_TOKEN_LIST } from '../folder/derived/token-list.ts'
 import { readFolder } from '../folder/read-folder.ts'
 import { syncClusters } from '../members/change-clusters.ts'
 import { type Logins, withLogins } from '../remote/logins.ts'
 import { readPackage } from '../remote/package.ts'
-import type { Step } from '../steps/step.ts'
+import type { FleetStep } from '../steps/step.ts'
 import { isAmongChosen, readChoices } from './files/choices.ts'
 import { fetchChosen, refuseUnknown } from './files/fetch-chosen.ts'
 import { followPlan } from './follow-plan.ts'
-import { makePlan, type Plan } from './plan.ts'
+import { makePlan, type SyncPlan } from './plan.ts'
 import type { Permits } from './plan-members.ts'
 import type { AskZones } from './resolvers.ts'
-import { type Survey, surveyFleet, visitBySsh } from './survey.ts'
+import { type FleetSurvey, surveyFleet, visitBySsh } from './survey.ts'
 import { printDerivation, printOutcome, printPlan } from './sync-report.ts'
 import { TaskRunner } from './task-runner.ts'
 import { STEADY_MS } from './until-back.ts'
@@ -46,16 +46,16 @@ async function syncThrough(logins: Logins, input: SyncInput, askZones: AskZones)
   if (fleet.isTrial)
     throw new CommandFailure(`${input.dir} is a trial on this computer, without machines: follow its NEXT-STEPS.txt`)
   const offered = input.package === undefined ? undefined : readPackage(input.package)
-  const passed: Step[] = []
-  const survey = (): Promise<Survey> => surveyFleet(fleet, visitBySsh(logins, offered))
+  const passed: FleetStep[] = []
+  const survey = (): Promise<FleetSurvey> => surveyFleet(fleet, visitBySsh(logins, offered))
   if (Object.values(choices).flat().length > 0) {
     const seen = await survey()
     refuseUnknown(seen, choices)
     if (!input.dryRun) await fetchChosen(seen, choices.fetch)
   }
   // Each look leaves out the tokens that the servers have revoked.
-  const derivation = derive(fleet, { ...removal, found: NO_TOKENS })
-  const look = async (retries = input.dryRun ? 0 : 2): Promise<Plan> => {
+  const derivation = derive(fleet, { ...removal, found: NO_TOKEN_LIST })
+  const surveyAndPlan = async (retries = input.dryRun ? 0 : 2): Promise<SyncPlan> => {
     progress('looking at the machines')
     const plan = await makePlan(await survey(), { ...input, ...choices }, askZones)
     for (const note of derivation.differences) plan.findings.differ(1, note)
@@ -63,10 +63,10 @@ async function syncThrough(logins: Logins, input: SyncInput, askZones: AskZones)
     for (const error of derivation.errors) plan.findings.block(error)
     // An interrupted run may have restarted a machine a moment ago.
     const mayHeal = retries > 0 && plan.findings.unwell.length > 0 && !hasTasks(plan)
-    return mayHeal ? pause(STEADY_MS).then(() => look(retries - 1)) : plan
+    return mayHeal ? pause(STEADY_MS).then(() => surveyAndPlan(retries - 1)) : plan
   }
   for (let round = 0; ; round++) {
-    const plan = await look()
+    const plan = await surveyAndPlan()
     const { steps, findings } = plan
     if (!hasTasks(plan)) {
       printOutcome([...passed, ...steps], findings, input)
@@ -88,7 +88,7 @@ async function syncThrough(logins: Logins, input: SyncInput, askZones: AskZones)
   }
 }
 
-function hasTasks({ steps }: Plan): boolean {
+function hasTasks({ steps }: SyncPlan): boolean {
   return steps.some(({ task }) => task !== undefined)
 }
 

@@ -5,26 +5,26 @@ import { Unit } from '../folder/machine-folder.ts'
 import { writeProgress } from '../folder/machine-progress.ts'
 import { withPort } from '../folder/read-answers.ts'
 import { type FolderMember, isServer } from '../folder/read-folder.ts'
-import { BASELINE_FILE, type Baseline, baselineOf, readStatus } from '../remote/look.ts'
+import { BASELINE_FILE, type Baseline, baselineOf, readStatus } from '../remote/inspect-machine.ts'
 import type { Package } from '../remote/offer.ts'
-import { quote } from '../remote/ssh-session.ts'
+import { quoteForShell } from '../remote/ssh-session.ts'
 import { listLost } from '../setup/until-working.ts'
 import type { Task } from '../steps/step.ts'
 import { moveFiles } from './addresses/move-files.ts'
 import { RESTART_STORE, replaceFiles, restartCommand, startCommand } from './files/replace-files.ts'
 import { updateFiles, updateTokens } from './files/update-files.ts'
 import { awaitRelief, hasOtherServer } from './last-server.ts'
-import { setUpMachine, tellMachine } from './machine-actions.ts'
-import type { Plan } from './plan.ts'
+import { sendMembershipUpdate, setUpMachine } from './machine-actions.ts'
+import type { SyncPlan } from './plan.ts'
 import { publishAddresses, publishMoves } from './revision.ts'
 import type { SeenMachine } from './survey.ts'
-import { listFaults, STEADY_MS, untilBack, type View } from './until-back.ts'
+import { listFaults, STEADY_MS, type StatusPair, untilBack } from './until-back.ts'
 
 const REACH_MS = 30_000
 
 /** Does the tasks of one plan. */
 export class TaskRunner {
-  readonly #plan: Plan
+  readonly #plan: SyncPlan
   readonly #package: Package | undefined
   readonly #allowsBrokenChain: boolean
   /** The members that are set up by now. */
@@ -32,7 +32,7 @@ export class TaskRunner {
   readonly #storeSetups: Promise<void>[] = []
   #checked: Promise<void> | undefined
 
-  constructor(plan: Plan, offered: Package | undefined, allowsBrokenChain = false) {
+  constructor(plan: SyncPlan, offered: Package | undefined, allowsBrokenChain = false) {
     this.#allowsBrokenChain = allowsBrokenChain
     this.#plan = plan
     this.#package = offered
@@ -42,11 +42,11 @@ export class TaskRunner {
   /** Does a task on one of its machines. Rejects with a CommandFailure. */
   async carryOut(task: Task, member: FolderMember): Promise<unknown> {
     const { members, leavers, fleet, staying, authority, readdressing } = this.#plan
-    const machine = [...members, ...leavers].find((one) => one.member === member) as SeenMachine
-    const { shell } = machine.sight
+    const machine = [...members, ...leavers].find((candidate) => candidate.member === member) as SeenMachine
+    const { shell } = machine.state
     switch (task.kind) {
       case 'tell':
-        return tellMachine(machine, task.telling)
+        return sendMembershipUpdate(machine, task.membershipUpdate)
       case 'set up':
         return this.#setUp(machine)
       case 'await':
@@ -54,10 +54,10 @@ export class TaskRunner {
       case 'reach':
         return untilBack(() => this.#queryFromOutside(machine), 0, REACH_MS)
       case 'confirm':
-        return this.#confirm(machine, machine.sight.baseline)
+        return this.#confirm(machine, machine.state.baseline)
       case 'publish':
         // Resolvers may learn of a server from the zone until now.
-        for (const { folder } of leavers.filter((one) => task.moves.some((move) => move.member === one.member)))
+        for (const { folder } of leavers.filter((leaver) => task.moves.some((move) => move.member === leaver.member)))
           writeProgress(folder, { forgottenAt: undefined })
         return publishMoves(shell, fleet, { ...task, staying })
       case 'move':
@@ -93,9 +93,9 @@ export class TaskRunner {
   }
 
   #setUp(machine: SeenMachine): Promise<void> {
-    const { sight, offer, member } = machine
+    const { state, offer, member } = machine
     const work = async (): Promise<void> => {
-      if (offer !== undefined && offer.effect !== 'none') await this.#package!.installOn(sight.shell, offer)
+      if (offer !== undefined && offer.effect !== 'none') await this.#package!.installOn(state.shell, offer)
       // Every other machine needs a store to start.
       if (member.store === undefined) await Promise.allSettled(this.#storeSetups)
       await setUpMachine(machine, this.#plan)
@@ -110,8 +110,8 @@ export class TaskRunner {
   async #checkServers(): Promise<void> {
     const due = this.#plan.steps.flatMap(({ task }) => (task?.kind === 'install' ? task.machines : []))
     const servers = this.#plan.running.filter(({ member }) => isServer(member) && due.includes(member))
-    for (const { name, offer, sight } of servers) {
-      await this.#package!.checkOn(sight.shell).catch((error: unknown) => {
+    for (const { name, offer, state } of servers) {
+      await this.#package!.checkOn(state.shell).catch((error: unknown) => {
         const { message, code } = asFailure(error)
         throw new CommandFailure(
           `nothing is installed, because "windrose check" of ${offer!.version} fails on ${name}: ${message}\n` +
@@ -123,7 +123,7 @@ export class TaskRunner {
   }
 
   /** The package is installed even if its server does not take over. */
-  async #install({ member, offer, sight: { shell } }: SeenMachine): Promise<void> {
+  async #install({ member, offer, state: { shell } }: SeenMachine): Promise<void> {
     const said = await this.#package!.installOn(shell, offer!)
     await shell.change(startCommand(member))
     const status = isServer(member) ? await readStatus(shell) : undefined
@@ -140,7 +140,7 @@ export class TaskRunner {
     if (machine.moving !== undefined || !isServer(machine.member)) return
     const stores = this.#plan.readdressing.changes.flatMap(({ member }) => member.store ?? [])
     await untilBack(async () => {
-      const status = await readStatus(machine.sight.shell)
+      const status = await readStatus(machine.state.shell)
       if (status === undefined) return ['it does not respond to "windrose status"']
       return listLost(status.stores.filter(({ store }) => stores.includes(store)))
     }, 0)
@@ -154,7 +154,7 @@ export class TaskRunner {
   /** Changes a running machine, and waits until it is as well as before. */
   async #disturb(machine: SeenMachine, change: () => Promise<unknown>): Promise<void> {
     await this.#awaitRelief(machine)
-    const { shell, baseline } = machine.sight
+    const { shell, baseline } = machine.state
     const before = baseline ?? baselineOf((await this.#view(machine)).own)
     await shell.change(`cat > ${BASELINE_FILE}`, Buffer.from(JSON.stringify(before)))
     await change()
@@ -169,7 +169,7 @@ export class TaskRunner {
           `  To accept it as it is, delete ${BASELINE_FILE} on ${machine.name}.`,
       )
     })
-    await machine.sight.shell.change(`rm -f ${BASELINE_FILE}`)
+    await machine.state.shell.change(`rm -f ${BASELINE_FILE}`)
   }
 
   #await(machine: SeenMachine): Promise<void> {
@@ -184,11 +184,11 @@ export class TaskRunner {
   /** Two machines behind one NAT may not reach each other, so up to three are asked. */
   async #queryFromOutside(machine: SeenMachine): Promise<readonly string[]> {
     const [first] = machine.member.addresses ?? []
-    const others = this.#plan.serving.filter((one) => one !== machine).slice(0, 3)
+    const others = this.#plan.serving.filter((other) => other !== machine).slice(0, 3)
     if (first === undefined || others.length === 0) return []
     const address = withPort(first.address, first.port)
-    const query = `windrose query ${this.#plan.fleet.zone} SOA --server ${quote(address)} || true`
-    for (const { sight } of others) if (/NOERROR, flags.* aa/.test(String(await sight.shell.read(query)))) return []
+    const query = `windrose query ${this.#plan.fleet.zone} SOA --server ${quoteForShell(address)} || true`
+    for (const { state } of others) if (/NOERROR, flags.* aa/.test(String(await state.shell.read(query)))) return []
     return [
       `the other machines get no answer from ${address}: open that port. If the address is wrong, run "windrose fleet move ${machine.name} ADDRESS"`,
     ]
@@ -200,16 +200,16 @@ export class TaskRunner {
     )
   }
 
-  async #view(machine: SeenMachine): Promise<View> {
-    const askOthers = async (): Promise<View['other']> => {
-      for (const other of this.#running.filter((one) => one !== machine && isServer(one.member))) {
-        const status = await readStatus(other.sight.shell)
+  async #view(machine: SeenMachine): Promise<StatusPair> {
+    const askOthers = async (): Promise<StatusPair['other']> => {
+      for (const other of this.#running.filter((running) => running !== machine && isServer(running.member))) {
+        const status = await readStatus(other.state.shell)
         if (status !== undefined) return status
       }
       return undefined
     }
     if (!isServer(machine.member)) return { own: await askOthers(), other: undefined }
-    const own = await readStatus(machine.sight.shell)
+    const own = await readStatus(machine.state.shell)
     return { own, other: own?.problems.length ? await askOthers() : undefined }
   }
 }

@@ -1,4 +1,4 @@
-import { baselineOf } from '../remote/look.ts'
+import { baselineOf } from '../remote/inspect-machine.ts'
 import { listFaults, untilBack } from './until-back.ts'
 
 const SERVER = { kind: 'server', name: 'ns1', vantage: 'fra', addresses: [{ address: '192.0.2.53' }] }

@@ -2,11 +2,11 @@ import type { StatusBody } from '@windrose/api'
 import { CommandFailure, pause, progress } from '@windrose/terminal'
 import { fromInside, storeUrl } from '../folder/addresses.ts'
 import { type FolderMember, isServer } from '../folder/read-folder.ts'
-import type { Baseline } from '../remote/look.ts'
+import type { Baseline } from '../remote/inspect-machine.ts'
 import { listLost } from '../setup/until-working.ts'
 
 /** How a machine is doing. Each status is undefined if its server does not respond. */
-export interface View {
+export interface StatusPair {
   /** For an agent, that of a server. */
   readonly own: StatusBody | undefined
   /** That of another server, which is asked only if `own` has problems. */
@@ -25,11 +25,11 @@ interface Expectation {
 const OF_DELEGATION = ['delegation', 'name_server_unreachable']
 
 /** Why a machine is not back yet. Empty if it is ready, has its stores, and has no new problem. */
-export function listFaults({ own, other }: View, { member, before, stores }: Expectation): string[] {
+export function listFaults({ own, other }: StatusPair, { member, before, stores }: Expectation): string[] {
   if (own === undefined) return [isServer(member) ? 'it does not respond to "windrose status"' : 'no server responds']
   const problems = own.problems.filter(({ kind, subject, service, about }) => {
     const isIn = (status: Baseline | undefined): boolean =>
-      status?.problems.some((one) => one.kind === kind && one.subject === subject) ?? false
+      status?.problems.some((problem) => problem.kind === kind && problem.subject === subject) ?? false
     if (OF_DELEGATION.includes(kind) || isIn(before)) return false
     if (!isServer(member)) return subject.includes(`${member.vantage}/${member.name}`)
     if (before === undefined || before.isUnknown)
@@ -58,16 +58,16 @@ export function listFaults({ own, other }: View, { member, before, stores }: Exp
 export const STEADY_MS = 10_000
 const BACK_MS = 120_000
 
-/** Waits until `look` has found no fault for `steadyMs`. Rejects with a CommandFailure. */
+/** Waits until `findFaults` has found no fault for `steadyMs`. Rejects with a CommandFailure. */
 export async function untilBack(
-  look: () => Promise<readonly string[]>,
+  findFaults: () => Promise<readonly string[]>,
   steadyMs: number,
   waitMs: number = BACK_MS,
 ): Promise<void> {
   const deadline = performance.now() + waitMs
   for (let wellSince: number | undefined; ; await pause(wellSince === undefined ? 2000 : steadyMs)) {
     const askedAt = performance.now()
-    const faults = await look()
+    const faults = await findFaults()
     wellSince = faults.length > 0 ? undefined : (wellSince ?? askedAt)
     if (wellSince !== undefined && askedAt - wellSince >= steadyMs) return
     const leftMs = deadline - performance.now()

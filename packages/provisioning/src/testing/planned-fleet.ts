@@ -9,7 +9,7 @@ import { hashOctets } from '../folder/file-content.ts'
 import { readMachineFolder, Unit } from '../folder/machine-folder.ts'
 import { machineOf } from '../folder/member.ts'
 import { readFolder } from '../folder/read-folder.ts'
-import { keysIn } from '../folder/removed-keys.ts'
+import { readKeysIn } from '../folder/removed-keys.ts'
 import { init } from '../init/init-verb.ts'
 import { addMachine } from '../members/add-verb.ts'
 import { loadFiles } from '../remote/transfer.ts'
@@ -70,7 +70,7 @@ export function sightOf(name) {
     hashes: new Map([...files].map(([path, { content }]) => [path, hashOctets(content)])),
     tokenMemory: {},
     settings: isServer ? parseSettings(join(folder, 'windrose/windrose.yaml')) : {},
-    keys: keysIn(folder),
+    keys: readKeysIn(folder),
     addresses: ['192.0.2.53', '198.51.100.53', '203.0.113.53'],
     program: '1 (a)',
     activeUnits: Object.values(Unit),
@@ -79,13 +79,13 @@ export function sightOf(name) {
   }
 }
 
-/** `sights` has changes to what is seen of a machine, or null if it cannot be reached. */
-export async function plan({ sights = {}, offer = undefined, zone = {}, ...permits } = {}) {
+/** `states` has changes to what is seen of a machine, or null if it cannot be reached. */
+export async function plan({ states = {}, offer = undefined, zone = {}, ...permits } = {}) {
   const contacted = []
   const survey = await surveyFleet(readFolder(dir), async ([name]) => {
     contacted.push(name)
-    if (sights[name] === null) throw new CommandFailure('no route', 3)
-    return { sight: { ...sightOf(name), ...sights[name] }, offer }
+    if (states[name] === null) throw new CommandFailure('no route', 3)
+    return { state: { ...sightOf(name), ...states[name] }, offer }
   })
   const made = await makePlan(survey, permits, async () => [
     { apex: 'gslb.example', inParent: [], anywhere: [], ttl: 60, ...zone },

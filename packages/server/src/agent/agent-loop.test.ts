@@ -2,7 +2,7 @@ import type { ProberStats } from '@windrose/agent'
 import {
   CHECK_DEFAULTS,
   type Check,
-  listTargets,
+  createTargetList,
   makeProbeTarget,
   type ProbeTarget,
   type TargetList,
@@ -72,10 +72,10 @@ class Fleet {
   wants(server: string, targets: readonly unknown[]): void {
     const replicator = this.servers.get(server) ?? this.#join('server', server)
     this.servers.set(server, replicator)
-    const { hash } = listTargets(targets.map((one) => (one as ProbeTarget).id))
-    const placed = targets.map((one, check) => ({ ...one, check }))
+    const { hash } = createTargetList(targets.map((wanted) => (wanted as ProbeTarget).id))
+    const placed = targets.map((wanted, check) => ({ ...wanted, check }))
     replicator.publish({})
-    replicator.publishPart('checks', { list: hash, targets: placed, checks: targets.map((one) => one?.check) })
+    replicator.publishPart('checks', { list: hash, targets: placed, checks: targets.map((wanted) => wanted?.check) })
   }
 
   async beat(times = 1): Promise<void> {
@@ -113,7 +113,7 @@ test('an agent probes the targets of all servers, and sends results for each dis
   fleet.wants('three', [b, c])
   await fleet.beat(15)
   expect(fleet.probed.at(-1)).toEqual(['192.0.2.1', '192.0.2.2', '192.0.2.3'])
-  const lists = [listTargets([a.id, b.id]).hash, listTargets([b.id, c.id]).hash]
+  const lists = [createTargetList([a.id, b.id]).hash, createTargetList([b.id, c.id]).hash]
   expect(fleet.heardBy('one').body).toEqual({
     cut: false,
     time: expect.any(Number),
@@ -164,15 +164,15 @@ test('invalid targets are left out, and the rest of the list is probed', async (
 test('a server that publishes garbage under the hash of another list does not change that list', () => {
   const received = (targets: unknown, { hash }: TargetList): PeerEntry =>
     ({ parts: new Map([['checks', { part: 1, body: { list: hash, targets } }]]) }) as unknown as PeerEntry
-  const list = listTargets([a.id, b.id])
+  const list = createTargetList([a.id, b.id])
   const { lists } = joinCheckLists([received([c, { id: { toString: 1 } }, null], list), received([a, b], list)])
-  expect(lists).toEqual([listTargets([c.id]), list])
+  expect(lists).toEqual([createTargetList([c.id]), list])
 })
 
 test('of two targets with one id, the one with names to ask for is probed, in any order of the servers', () => {
   const named = { ...a, check: { ...a.check, impliedHosts: ['www.example.org'] } }
   const received = (...all: ProbeTarget[]): PeerEntry => {
-    const body = { targets: all.map((one, check) => ({ ...one, check })), checks: all.map(({ check }) => check) }
+    const body = { targets: all.map((wanted, check) => ({ ...wanted, check })), checks: all.map(({ check }) => check) }
     return { parts: new Map([['checks', { part: 1, body }]]) } as unknown as PeerEntry
   }
   for (const plain of [received(a), received(a, b)]) {

@@ -1,5 +1,5 @@
 import type { Prober } from '@windrose/agent'
-import type { EndList } from '@windrose/core'
+import type { CredentialEnds } from '@windrose/core'
 import {
   DoubtExchange,
   type DoubtingProber,
@@ -39,7 +39,7 @@ interface AgentLoopOptions {
   /** Its monotonic time is that of a LivedClock. */
   readonly clock: Pick<Clock, 'monotonicMs' | 'wallMs'>
   readonly build: { readonly version: string; readonly commit: string }
-  readonly ends: Pick<EndList, 'due'>
+  readonly ends: Pick<CredentialEnds, 'due'>
   readonly onLists: (lists: CheckLists) => void
 }
 

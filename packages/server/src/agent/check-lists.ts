@@ -1,4 +1,4 @@
-import { readPublished } from '@windrose/fleet'
+import { readPublishedChecks } from '@windrose/fleet'
 import type { ProbeTarget, TargetList } from '@windrose/health'
 import type { PeerEntry } from '@windrose/store'
 
@@ -26,7 +26,7 @@ export function joinCheckLists(servers: readonly PeerEntry[]): CheckLists {
   const lists = new Map<string, TargetList>()
   const targets = new Map<string, ProbeTarget>()
   for (const { parts } of servers) {
-    const { targets: wanted, list } = readPublished(parts.get('checks')?.body)
+    const { targets: wanted, list } = readPublishedChecks(parts.get('checks')?.body)
     lists.getOrInsert(list.hash, list)
     for (const target of wanted) {
       if (!isProbeTarget(target)) continue

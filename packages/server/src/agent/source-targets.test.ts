@@ -24,8 +24,8 @@ test('an agent learns the owner of a target, and each change of it', () => {
 
 test('of two targets with one id, the one with names to ask for is probed, in any order of the servers', () => {
   const check = { ...CHECK_DEFAULTS, name: 'web', type: 'https', port: 443, timeoutMs: 1000 }
-  const [plain, named] = [check, { ...check, impliedHosts: ['www.example.org'] }].map((one) =>
-    makeProbeTarget('192.0.2.1', 'ipv4', one),
+  const [plain, named] = [check, { ...check, impliedHosts: ['www.example.org'] }].map((variant) =>
+    makeProbeTarget('192.0.2.1', 'ipv4', variant),
   )
   const serverWith = (target, i) => {
     const parts = new Map()

@@ -67,7 +67,7 @@ export class SourceTargets {
     const fresh = new Set(added.filter(({ check }) => !this.#checks.has(check)))
     if (fresh.size === 0) return false
     for (const { check } of fresh) this.#checks.add(check)
-    const earlier = [...this.#targets.values().filter((one) => !fresh.has(one)), ...dropped]
+    const earlier = [...this.#targets.values().filter((target) => !fresh.has(target)), ...dropped]
     return findTwins(earlier, [...fresh]).size > 0
   }
 

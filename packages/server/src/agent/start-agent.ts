@@ -1,6 +1,14 @@
 import type { Prober, ProberMemory, ProberStats } from '@windrose/agent'
 import type { FollowedKeys, Host, Metric, Monitored } from '@windrose/core'
-import { AGENT_METRICS, type CertificateScan, collect, END_METRICS, EndList, SCAN_MS, STORE_UP } from '@windrose/core'
+import {
+  AGENT_METRICS,
+  type CertificateScan,
+  CredentialEnds,
+  collectMetrics,
+  END_METRICS,
+  SCAN_MS,
+  STORE_UP,
+} from '@windrose/core'
 import { Problems } from '@windrose/fleet'
 import type { Check } from '@windrose/health'
 import { PART_UPGRADES } from '@windrose/migrations'
@@ -72,7 +80,7 @@ export function startAgent(setup: AgentSetup): Agent {
     parts: AGENT_PARTS,
     upgrades: PART_UPGRADES,
   })
-  const ends = new EndList(log)
+  const ends = new CredentialEnds(log)
   const loop = new AgentLoop({
     vantage: self.vantage,
     replicator,
@@ -123,7 +131,7 @@ export function startAgent(setup: AgentSetup): Agent {
         ...(replicator.isDisplaced ? ['name: in use by another process, choose another --name'] : []),
       ]
     },
-    metrics: () => collect(STANDALONE_AGENT_METRICS, { ...self, stores, ends, stats: () => prober.stats() }),
+    metrics: () => collectMetrics(STANDALONE_AGENT_METRICS, { ...self, stores, ends, stats: () => prober.stats() }),
     stop: async () => {
       stopBeating()
       await save()
@@ -144,7 +152,7 @@ interface StandaloneAgent {
   readonly name: string
   readonly vantage: string
   readonly stores: readonly Pick<Store, 'label' | 'link'>[]
-  readonly ends: EndList
+  readonly ends: CredentialEnds
   readonly stats: () => ProberStats
 }
 

@@ -2,7 +2,7 @@ import { type IncomingHttpHeaders, request } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { setImmediate } from 'node:timers/promises'
 import { promisify } from 'node:util'
-import { composeOpenApi, ROUTES, type Route } from '@windrose/api'
+import { composeOpenApi, ROUTES, type RouteSpec } from '@windrose/api'
 import { ErrorBody } from '@windrose/api/routes/errors'
 import type { GuardRules, Server } from '@windrose/core'
 import { createControlServer } from '@windrose/core'
@@ -98,7 +98,7 @@ const { paths } = composeOpenApi('') as { paths: Record<string, Record<string, {
 /** Checks that the reply matches the OpenAPI document. */
 function checkReply(asked: string, { statusCode, body, json }: Reply): void {
   const pattern = (key: string): string => key.replace(/\{\w+\}$/, '.+').replace(/\{\w+\}/g, '[^/]+')
-  const found = Object.entries<Route>(ROUTES).find(([key]) => new RegExp(`^${pattern(key)}$`).test(asked))
+  const found = Object.entries<RouteSpec>(ROUTES).find(([key]) => new RegExp(`^${pattern(key)}$`).test(asked))
   if (found === undefined) return
   const [key, { output, type, statuses = [200] }] = found
   const [method = '', path = ''] = key.split(' ')

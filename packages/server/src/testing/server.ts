@@ -1,7 +1,7 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
-import type { Host, Loader, Server } from '@windrose/core'
+import type { Host, ServedLoader, Server } from '@windrose/core'
 import { Lifecycle } from '@windrose/core'
 import { realDnsClient } from '@windrose/dns-client'
 import type { FleetProber, SavedFleet } from '@windrose/fleet'
@@ -26,7 +26,7 @@ import { sendHeartbeat, sendNotice } from '../host/receivers/send-notice.ts'
  * A server with all its features and real files, but without threads and sockets. It also has the fields of its loader, and what
  * its features returned. `lifecycle.run()` starts what waits for the first answers.
  */
-export interface ServerFixture extends Server, Loader {
+export interface ServerFixture extends Server, ServedLoader {
   readonly directory: string
   readonly configFile: string
   readonly published: Snapshot[]

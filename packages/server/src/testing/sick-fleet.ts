@@ -35,7 +35,7 @@ export async function openSickFleet(web, edit = (config) => config, agents = ['i
     /** The addresses that a client gets which prefers the sites in this order. */
     answer(sites = [0, 1, 2], name = 'web') {
       const { configuration, table } = server.fleet.endpointIndex
-      const service = configuration.services.find((one) => one.name === name)
+      const service = configuration.services.find((candidate) => candidate.name === name)
       const { variants } = decide(service, 'ipv4', { ...UNPLACED, sites }, table.health)
       return [...new Set(variants.flatMap(({ endpoints }) => endpoints.map(({ label }) => label)))].sort()
     },

@@ -1,12 +1,12 @@
 import { BEAT_MS, SILENCE_MS } from '@windrose/system'
-import type { Machine } from '../host/machine.ts'
+import type { SimulatedMachine } from '../host/machine.ts'
 import type { SimulatedProcess } from '../host/process.ts'
-import type { Member } from '../layout.ts'
+import type { NetworkMember } from '../layout.ts'
 import type { World } from '../world/world.ts'
-import { BAD_STORE, REJOIN_MS } from './hearing.ts'
+import { BAD_STORE, REJOIN_MS } from './connectivity.ts'
 
 /** How a server hears another server or an agent. */
-export interface Contact {
+export interface ServerContact {
   /** For how long it has surely got each of its entries at once. */
   readonly sureMs: number
   /** How old its latest entry may be; 0 while the contact is sure. */
@@ -27,7 +27,7 @@ interface Link {
 
 /** Whose votes each server counts, by the faults alone. */
 export class Contacts {
-  readonly #links = new Map<Machine, Map<Machine, Link>>()
+  readonly #links = new Map<SimulatedMachine, Map<SimulatedMachine, Link>>()
   readonly #started = new Set<SimulatedProcess | undefined>()
   #now = 0
   /** When an entry could last reach a server long after it was written. */
@@ -37,19 +37,21 @@ export class Contacts {
   observe({ machines, servers, network, layout, timeline: { now } }: World): void {
     this.#now = now
     for (const machine of machines) {
-      const isServing = servers.find((one) => one === machine)?.http !== undefined || machine.member.role === 'agent'
+      const isServing =
+        servers.find((server) => server === machine)?.http !== undefined || machine.member.role === 'agent'
       if (isServing && now - machine.process!.startedAt > LOADED_MS) this.#started.add(machine.process)
     }
-    const storesOf = new Map<Machine, readonly Member[]>(
-      machines.map((one) => [
-        one,
-        one.process?.isAlive ? layout.stores.filter((store) => network.reachesStore(one.member, store)) : [],
+    const storesOf = new Map<SimulatedMachine, readonly NetworkMember[]>(
+      machines.map((machine) => [
+        machine,
+        machine.process?.isAlive ? layout.stores.filter((store) => network.reachesStore(machine.member, store)) : [],
       ]),
     )
-    const isSteady = (one: Machine): boolean => this.hasStarted(one) && !network.has('starved', one.name)
+    const isSteady = (machine: SimulatedMachine): boolean =>
+      this.hasStarted(machine) && !network.has('starved', machine.name)
     // After a repair a server may find an entry that is new to it, although its writer is long gone.
     const isRepaired = network.episodes.some(({ to }) => to <= now && to > now - REJOIN_MS)
-    if (isRepaired || !machines.every((one) => isSteady(one) || !one.process?.isAlive)) this.#delayedAt = now
+    if (isRepaired || !machines.every((other) => isSteady(other) || !other.process?.isAlive)) this.#delayedAt = now
     if (network.faults.some(({ kind }) => kind === 'slow' || kind === 'frozen')) this.#delayedAt = now
     for (const server of servers) {
       const own = storesOf.get(server)!
@@ -57,7 +59,7 @@ export class Contacts {
       // Other servers carry entries from store to store.
       const near = new Set(own)
       for (const store of near)
-        for (const carried of servers.map((one) => storesOf.get(one)!))
+        for (const carried of servers.map((server) => storesOf.get(server)!))
           for (const other of carried.includes(store) ? carried : []) near.add(other)
       for (const other of machines) {
         const link = this.#linkOf(server, other)
@@ -72,11 +74,11 @@ export class Contacts {
   }
 
   /** Whether the present process of a machine has loaded its configuration. */
-  hasStarted({ process }: Machine): boolean {
+  hasStarted({ process }: SimulatedMachine): boolean {
     return this.#started.has(process)
   }
 
-  between(server: Machine, other: Machine): Contact {
+  between(server: SimulatedMachine, other: SimulatedMachine): ServerContact {
     if (server === other)
       return { sureMs: this.#now - server.process!.startedAt, unsureMs: 0, staleMs: 0, lostMs: 0, isLost: false }
     const { brokenAt, sureAt, possibleAt } = this.#linkOf(server, other)
@@ -90,8 +92,8 @@ export class Contacts {
     }
   }
 
-  #linkOf(server: Machine, other: Machine): Link {
-    const links = this.#links.get(server) ?? new Map<Machine, Link>()
+  #linkOf(server: SimulatedMachine, other: SimulatedMachine): Link {
+    const links = this.#links.get(server) ?? new Map<SimulatedMachine, Link>()
     if (!links.has(other)) this.#links.set(server, links.set(other, { brokenAt: 0, sureAt: 0, possibleAt: 0 }))
     return links.get(other)!
   }

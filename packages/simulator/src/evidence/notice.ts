@@ -1,12 +1,12 @@
 import type { IncidentBody, StatusBody } from '@windrose/api'
-import type { History } from '../history.ts'
-import { type Member, siteOf } from '../layout.ts'
+import type { SimulatedHistory } from '../history.ts'
+import { type NetworkMember, siteOf } from '../layout.ts'
 import type { Ruling } from '../ruling.ts'
 import type { ReceivedNotice } from '../world/outside.ts'
 import type { World } from '../world/world.ts'
 
 /** As docs/how-to/get-notified.md describes it, with its arrival. */
-export interface Notice extends Omit<ReceivedNotice, 'body'> {
+export interface ArrivedNotice extends Omit<ReceivedNotice, 'body'> {
   readonly status: 'down' | 'up'
   readonly kind:
     | 'site_down'
@@ -38,17 +38,17 @@ export interface NoticedHarm {
 /** One notice, just after its arrival. */
 export interface NoticeSample {
   readonly world: World
-  readonly history: History
-  readonly notice: Notice
+  readonly history: SimulatedHistory
+  readonly notice: ArrivedNotice
   /** The earlier notices of its topic, the oldest first. */
-  readonly before: readonly Notice[]
+  readonly before: readonly ArrivedNotice[]
   /** The status of its sender. It is read as the notice leaves, since the sender may be paused or dead a moment later. */
   readonly sender: StatusBody
   readonly breaks: (why: string) => Ruling
 }
 
 /** Origins and callers cause these problems, so they can outlast all faults. */
-export const OF_ANSWERS: readonly Notice['kind'][] = [
+export const OF_ANSWERS: readonly ArrivedNotice['kind'][] = [
   'answers_failing',
   'requests_failing',
   'pool_unreliable',
@@ -57,30 +57,30 @@ export const OF_ANSWERS: readonly Notice['kind'][] = [
 ]
 
 /** All that the receiver has got, the oldest first. */
-export function noticesOf({ outside }: World): readonly Notice[] {
-  return outside.notices.map(({ body, ...arrival }) => ({ ...body, ...arrival }) as Notice)
+export function noticesOf({ outside }: World): readonly ArrivedNotice[] {
+  return outside.notices.map(({ body, ...arrival }) => ({ ...body, ...arrival }) as ArrivedNotice)
 }
 
 /** The sites that a notice of `isolated` names. */
-export function unreachedIn({ text }: Notice): readonly string[] {
+export function unreachedIn({ text }: ArrivedNotice): readonly string[] {
   return /cannot reach (.+?)(, and has| \()/.exec(text)?.[1]?.split(/, | and /) ?? []
 }
 
 /** Some kinds name their services only in the text. */
-export function namesService({ text, harms }: Notice, name: string): boolean {
+export function namesService({ text, harms }: ArrivedNotice, name: string): boolean {
   return harms.some(({ service }) => service === name) || new RegExp(`\\b${name}\\b`).test(text)
 }
 
 /** Returns the topic of a notice: its kind and its subject. */
-export function topicOf({ kind, subject }: Notice): string {
+export function topicOf({ kind, subject }: ArrivedNotice): string {
   return `${kind} ${subject}`
 }
 
 /** The notices that no end of their topic has followed. */
-export function openPages(world: World): readonly Notice[] {
+export function openPages(world: World): readonly ArrivedNotice[] {
   const notices = noticesOf(world)
-  const ends = new Map(notices.flatMap((one, i) => (one.status === 'up' ? [[topicOf(one), i]] : [])))
-  return notices.filter((one, i) => i > (ends.get(topicOf(one)) ?? -1))
+  const ends = new Map(notices.flatMap((notice, i) => (notice.status === 'up' ? [[topicOf(notice), i]] : [])))
+  return notices.filter((notice, i) => i > (ends.get(topicOf(notice)) ?? -1))
 }
 
 /** The fault of a whole site has been paged by then. */
@@ -89,26 +89,26 @@ export const PAGED_MS = 42_000
 export const RANK_MS = 30_000
 
 /** EA1: servers take their turns in the order of `vantage/name`. */
-export function ranksBefore(one: Member, other: Member): boolean {
-  return `${one.site}/${one.name}` < `${other.site}/${other.name}`
+export function ranksBefore(a: NetworkMember, b: NetworkMember): boolean {
+  return `${a.site}/${a.name}` < `${b.site}/${b.name}`
 }
 
 /** The service that has the endpoints of a pool, which may be a nested one. */
-export function ownerOf({ settings }: History, service: string, site: string): string {
+export function owningService({ settings }: SimulatedHistory, service: string, site: string): string {
   const { pools } = (settings.services[service] ?? {}) as { pools?: Record<string, { service?: string }> }
   return pools?.[site]?.service ?? service
 }
 
 /** Whether a service has an endpoint that is an alias. */
-export function hasAlias({ settings }: History, service: string): boolean {
+export function hasAlias({ settings }: SimulatedHistory, service: string): boolean {
   return JSON.stringify(settings.services[service] ?? '').includes('"alias"')
 }
 
 /** Whether origins or callers may have done some of the harm of a topic. That need not end with the repair of a fault. */
 export function hasRoutineCause(
   { network, layout, outside }: World,
-  { addresses }: History,
-  notices: readonly Notice[],
+  { addresses }: SimulatedHistory,
+  notices: readonly ArrivedNotice[],
 ): boolean {
   const { subject } = notices[0]!
   const isReported = ({ service }: { service: string }): boolean =>
@@ -116,11 +116,11 @@ export function hasRoutineCause(
   return (
     notices.some(
       ({ text, incident }) => text.includes('endpoints were removed') || incident.services.some(isReported),
-    ) || addresses.some((one) => siteOf(layout, one) === subject && network.origins.mayHaveFailed(one, 0))
+    ) || addresses.some((address) => siteOf(layout, address) === subject && network.origins.mayHaveFailed(address, 0))
   )
 }
 
 /** Whether the news of a notice names a service. Its headline does not count, because that lists whatever is wrong. */
-export function isAboutService(notice: Notice, service: string): boolean {
+export function isAboutService(notice: ArrivedNotice, service: string): boolean {
   return namesService({ ...notice, text: /\b(New|Resolved)\b.*/.exec(notice.text)?.[0] ?? '' }, service)
 }

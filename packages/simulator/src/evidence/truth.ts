@@ -1,7 +1,7 @@
 import type { StatusBody } from '@windrose/api'
 import { AGENT_SAVE_MS } from '@windrose/server'
 import type { ServerMachine } from '../host/server-machine.ts'
-import { type Member, OUTSIDE } from '../layout.ts'
+import { type NetworkMember, OUTSIDE } from '../layout.ts'
 import type { FaultKind } from '../world/faults.ts'
 import type { Episode, Network } from '../world/network.ts'
 import { read } from '../world/user.ts'
@@ -47,7 +47,7 @@ export function episodesWithin({ network, timeline }: World, ms: number): readon
   )
   const faults = recent.filter(({ from }) => from > 0)
   const isBehind = ({ fault }: Episode): boolean =>
-    LOSSES.includes(fault.kind) && recent.every((one) => one.from > 0 || one.fault.at === fault.at)
+    LOSSES.includes(fault.kind) && recent.every((episode) => episode.from > 0 || episode.fault.at === fault.at)
   return faults.every(isBehind) ? faults : recent
 }
 
@@ -62,7 +62,7 @@ export function onlyEpisode(world: World): Episode | undefined {
 /** EH4: whether two faults overlapped, or one came before the fleet had got over another, between two times. Routine is no fault. */
 export function hadSeveralFaults({ network }: World, since: number, until: number): boolean {
   const near = network.episodes.filter(({ from, to }) => from <= until && to + SETTLE_MS >= since)
-  return near.some((one, i) => near.slice(i + 1).some((later) => later.from <= one.to + SETTLE_MS))
+  return near.some((episode, i) => near.slice(i + 1).some((later) => later.from <= episode.to + SETTLE_MS))
 }
 
 /** Faults under which votes come and go. */
@@ -80,7 +80,7 @@ export function mayFlap(world: World, address: string): boolean {
   const turns = [...new Set([...faults.flatMap(({ from, to }) => [from, to]), ...starts])].filter((at) => {
     if (at === 0 || at > timeline.now) return false
     const states = network.statesSince(at - SETTLE_MS, at)
-    return states.some((state) => membersOf(world).some((one) => state.probe(one, address) === 'failure'))
+    return states.some((state) => membersOf(world).some((member) => state.probe(member, address) === 'failure'))
   })
   if (turns.length < 2) return false
   if (faults.some(({ fault }) => INTERMITTENT.includes(fault.kind))) return true
@@ -97,44 +97,44 @@ export function isAsked({ network }: World, { member }: ServerMachine): boolean 
 }
 
 /** The stores that a machine reaches, as a text to compare; empty if there are none. */
-export function storesOf({ network, layout }: World, member: Member): string {
+export function storesOf({ network, layout }: World, member: NetworkMember): string {
   return layout.stores.flatMap((store) => (network.reachesStore(member, store) ? store.name : [])).join()
 }
 
 /** Reads the status of a server. Undefined if it does not respond. */
-export async function statusOf(world: World, server: ServerMachine): Promise<StatusBody | undefined> {
+export async function readServerStatus(world: World, server: ServerMachine): Promise<StatusBody | undefined> {
   const response = await read(world, server, 'GET /api/v1/status')
   return response?.status === 200 ? response.body : undefined
 }
 
 /** The servers and agents whose votes a server counts. One that hears nobody uses its own checks. */
-export function votersIn(world: World, { servers, agents }: StatusBody): readonly Member[] {
+export function votersIn(world: World, { servers, agents }: StatusBody): readonly NetworkMember[] {
   const names = [...servers, ...agents].flatMap(({ name, state }) => (state === 'voting' ? name : []))
   return membersOf(world).filter(({ name }) => (names.length > 0 ? names.includes(name) : name === servers[0]!.name))
 }
 
 /** Lists the servers and the agents of a world. */
-export function membersOf({ layout }: Pick<World, 'layout'>): readonly Member[] {
+export function membersOf({ layout }: Pick<World, 'layout'>): readonly NetworkMember[] {
   return [...layout.servers, ...layout.agents]
 }
 
 /** Lists the sites of some members, each once. */
-export function placesOf(members: readonly Member[]): readonly string[] {
+export function placesOf(members: readonly NetworkMember[]): readonly string[] {
   return [...new Set(members.map(({ site }) => site))]
 }
 
 const FIRST_PROBES_MS = 12_000
 
 /** `disputed`: down, although some place sees it up. */
-export type Tally = 'up' | 'unseen' | 'disputed' | 'down'
+export type VoteOutcome = 'up' | 'unseen' | 'disputed' | 'down'
 
 /** What the majority of the places of some voters sees of an address. Who has never seen it up does not vote. */
 export function tally(
   world: World,
-  voters: readonly Member[],
+  voters: readonly NetworkMember[],
   address: string,
   network: Network = world.network,
-): Tally {
+): VoteOutcome {
   const votes = placesOf(voters).flatMap((place) => {
     const seen = voters
       .filter((voter) => voter.site === place && hasSeenUp(world, voter, address))
@@ -149,7 +149,7 @@ export function tally(
 /** Whether most places have never reached an address. A tie is not enough (C9). */
 export function isUnreached(world: World, address: string): boolean {
   const members = membersOf(world)
-  const reached = placesOf(members.filter((one) => hasSeenUp(world, one, address)))
+  const reached = placesOf(members.filter((member) => hasSeenUp(world, member, address)))
   return 2 * reached.length < placesOf(members).length
 }
 
@@ -158,7 +158,7 @@ function isMost(votes: readonly boolean[]): boolean {
 }
 
 /** `afterMs`: so long after it last lost its disk. */
-function hasSeenUp({ network, timeline }: World, voter: Member, address: string, afterMs = 0): boolean {
+function hasSeenUp({ network, timeline }: World, voter: NetworkMember, address: string, afterMs = 0): boolean {
   const forgotten = network.episodes.filter(
     ({ fault: { kind, at }, to }) =>
       at === voter.name && (kind === 'wiped' || kind === 'restored') && to <= timeline.now,
@@ -168,7 +168,7 @@ function hasSeenUp({ network, timeline }: World, voter: Member, address: string,
 }
 
 /** Whether an agent has seen an address up only before a crash that came before its first save. */
-function mayHaveForgotten({ network, machines }: World, voter: Member, address: string): boolean {
+function mayHaveForgotten({ network, machines }: World, voter: NetworkMember, address: string): boolean {
   const crash = network.episodes.find(
     ({ fault: { kind, at } }) => (kind === 'burn' && at === voter.site) || (kind === 'killed' && at === voter.name),
   )
@@ -197,7 +197,8 @@ export function knowsBetter(
   if (dead.some(isUnsure)) return false
   const [bad, good] = [dead, living].map((addresses) => addresses.map((address) => tally(world, voters, address)))
   return (
-    (good!.includes('up') && bad!.some((one) => one !== 'up')) || (good!.includes('disputed') && bad!.includes('down'))
+    (good!.includes('up') && bad!.some((votes) => votes !== 'up')) ||
+    (good!.includes('disputed') && bad!.includes('down'))
   )
 }
 

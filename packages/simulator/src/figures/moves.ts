@@ -1,4 +1,4 @@
-import { type History, WARM_MS } from '../history.ts'
+import { type SimulatedHistory, WARM_MS } from '../history.ts'
 import { siteOf } from '../layout.ts'
 import { play } from '../play.ts'
 import { ask } from '../world/user.ts'
@@ -7,7 +7,7 @@ import { ask } from '../world/user.ts'
  * Follows the clients of a name at one site, which ask the server there. The returned list gets the time of each move: to a site that
  * they were not given at the end of the warm-up, on to another, or back. Weighted answers change among their usual sites by design.
  */
-export function watchMoves({ judges, layout }: History, name: string, site: string): readonly number[] {
+export function watchMoves({ judges, layout }: SimulatedHistory, name: string, site: string): readonly number[] {
   const times: number[] = []
   let usual: ReadonlySet<string> | undefined
   let refuge: string | undefined
@@ -15,9 +15,9 @@ export function watchMoves({ judges, layout }: History, name: string, site: stri
     const { now } = world.timeline
     if (now < WARM_MS || now % 1000 !== 0) return
     const server = world.servers[layout.sites.indexOf(site)]!
-    const askSites = (): string[] => ask(world, server, name, site)!.addresses.map((one) => siteOf(layout, one))
+    const askSites = (): string[] => ask(world, server, name, site)!.addresses.map((address) => siteOf(layout, address))
     usual ??= new Set(Array.from({ length: USUAL_ANSWERS }, askSites).flat())
-    const next = askSites().find((one) => !usual!.has(one))
+    const next = askSites().find((answered) => !usual!.has(answered))
     if (next !== refuge) times.push(now)
     refuge = next
   })
@@ -28,7 +28,7 @@ export function watchMoves({ judges, layout }: History, name: string, site: stri
 const USUAL_ANSWERS = 200
 
 /** Plays the busy time of a history, and returns the texts of the messages that open or update an alert. */
-export async function playForPages(history: History): Promise<readonly string[]> {
+export async function playForPages(history: SimulatedHistory): Promise<readonly string[]> {
   const pages: string[] = []
   history.endMs = WARM_MS + history.busyMs
   history.judges.push(({ outside }) => {
@@ -42,6 +42,6 @@ export async function playForPages(history: History): Promise<readonly string[]>
 
 /** `mean 4.5, at most 7`. */
 export function formatSpread(values: readonly number[], unit = ''): string {
-  const mean = values.reduce((sum, one) => sum + one, 0) / values.length
-  return `mean ${mean.toFixed(1)}${unit}, at most ${values.reduce((most, one) => Math.max(most, one), 0)}${unit}`
+  const mean = values.reduce((sum, value) => sum + value, 0) / values.length
+  return `mean ${mean.toFixed(1)}${unit}, at most ${values.reduce((most, value) => Math.max(most, value), 0)}${unit}`
 }

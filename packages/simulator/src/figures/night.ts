@@ -1,5 +1,5 @@
-import { isAboutService, type Notice, noticesOf } from '../evidence/notice.ts'
-import type { History } from '../history.ts'
+import { type ArrivedNotice, isAboutService, noticesOf } from '../evidence/notice.ts'
+import type { SimulatedHistory } from '../history.ts'
 import { play } from '../play.ts'
 import { badNight, EVENTS } from '../subjects/night/bad-night.ts'
 import { AT_ONCE, isPage, nightFleet, WAITING } from '../subjects/night/night-fleet.ts'
@@ -47,13 +47,13 @@ async function* outageFigures(seed: number, receiver: object): AsyncGenerator<st
   const notices = await playForNotices(history)
   for (const [i, title] of Object.keys(OUTAGES).entries())
     yield `${title}: ${formatNotices(
-      notices.filter((one) => isAboutService(one, names[i]!)),
+      notices.filter((notice) => isAboutService(notice, names[i]!)),
       FAILS_AT,
     )}`
 }
 
-async function playForNotices(history: History): Promise<readonly Notice[]> {
-  let notices: readonly Notice[] = []
+async function playForNotices(history: SimulatedHistory): Promise<readonly ArrivedNotice[]> {
+  let notices: readonly ArrivedNotice[] = []
   history.judges.push((world) => {
     if (world.timeline.now >= history.endMs) notices = noticesOf(world)
   })
@@ -62,7 +62,7 @@ async function playForNotices(history: History): Promise<readonly Notice[]> {
   return notices
 }
 
-function formatNotices(notices: readonly Notice[], from: number): string {
+function formatNotices(notices: readonly ArrivedNotice[], from: number): string {
   const pages = notices.filter(isPage).map(({ kind, at }) => `${kind} after ${Math.round((at - from) / 1000)} s`)
   const tickets = notices.filter(({ status }) => status === 'down').length - pages.length
   return `${pages.length} pages${pages.length > 0 ? ` (${pages.slice(0, 4).join(', ')})` : ''}, ${tickets} tickets`

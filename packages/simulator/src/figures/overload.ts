@@ -1,10 +1,10 @@
 import { WARM_MS } from '../history.ts'
 import { SURGE_AT } from '../subjects/gray/crowd.ts'
 import { type InitKeys, initFleet } from '../subjects/gray/init-fleet.ts'
-import { addSurge, COINCIDENCES, fire, type Scene, SURGES } from '../subjects/gray/surges.ts'
+import { addSurge, COINCIDENCES, fire, SURGES, type SurgeScene } from '../subjects/gray/surges.ts'
 import { playForPages } from './moves.ts'
 
-type Row = readonly [title: string, scene: Scene, keys?: InitKeys]
+type Row = readonly [title: string, scene: SurgeScene, keys?: InitKeys]
 type Figures = (seed: number, forMs: number) => AsyncGenerator<string>
 
 /** The share of requests that fail while pools fail by their load. The rows of a figure are services of one fleet. */

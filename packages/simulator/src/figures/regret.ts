@@ -1,5 +1,5 @@
-import { Draw } from '../draw.ts'
 import { play } from '../play.ts'
+import { RandomStream } from '../random-stream.ts'
 import { watchScenes } from '../subjects/regret/histories.ts'
 import type { RegretJudge } from '../subjects/regret/judge-regret.ts'
 import { drawScene, REGRET_SCENES, type RegretScene } from '../subjects/regret/scenes.ts'
@@ -26,7 +26,7 @@ function writtenFigures(keepsConnections: boolean): Figures {
 
 function randomFigures(keepsConnections: boolean): Figures {
   return async function* (seed) {
-    const draw = new Draw(seed)
+    const draw = new RandomStream(seed)
     const scenes = Array.from({ length: 100 }, () => ({ ...drawScene(draw), keepsConnections }))
     yield `random scenes: ${formatLosses(await playScenes(seed, scenes))}`
   }
@@ -47,9 +47,9 @@ export async function playScenes(seed: number, scenes: readonly RegretScene[]): 
 function formatLosses(watchers: readonly RegretJudge[]): string {
   const losses = watchers.map(({ crowd }) => crowd.secondsLost)
   const mean = (field: 'steered' | 'fixed'): string =>
-    (losses.reduce((sum, one) => sum + one[field], 0) / losses.length).toFixed(1)
+    (losses.reduce((sum, loss) => sum + loss[field], 0) / losses.length).toFixed(1)
   const regret = losses.reduce((most, { steered, fixed }) => Math.max(most, steered - fixed), 0)
-  const count = (holds: (one: RegretJudge) => boolean): number => watchers.filter(holds).length
+  const count = (holds: (judge: RegretJudge) => boolean): number => watchers.filter(holds).length
   return [
     `${mean('steered')} s lost, ${mean('fixed')} s with a fixed answer, at worst ${regret.toFixed()} s more;`,
     `of ${watchers.length} services ${count(({ crowd }) => crowd.leftAt.size > 0)} moved,`,

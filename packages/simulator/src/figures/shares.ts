@@ -1,10 +1,10 @@
-import { Draw } from '../draw.ts'
-import { type Notice, namesService, noticesOf } from '../evidence/notice.ts'
+import { type ArrivedNotice, namesService, noticesOf } from '../evidence/notice.ts'
 import { play } from '../play.ts'
+import { RandomStream } from '../random-stream.ts'
 import { drawQuiet, drawTrouble, QUIET_PLOTS } from '../subjects/shares/draw-scene.ts'
 import { observe, shareFleet } from '../subjects/shares/histories.ts'
 import { formatShare, type Observed } from '../subjects/shares/judge-shares.ts'
-import { FAILS_AT, type Scene } from '../subjects/shares/scene.ts'
+import { FAILS_AT, type ShareScene } from '../subjects/shares/scene.ts'
 import { CRASH_LOOP, DEAD, erring, withStandby } from '../subjects/shares/written.ts'
 
 /** How near the failed share (A9) is to the truth, and when it pages. Each gives lines of text. */
@@ -17,7 +17,7 @@ export const SHARE_FIGURES: Readonly<Record<string, (seed: number, forMs: number
 const QUARTER_MS = 900_000
 
 async function* estimateFigures(seed: number, maxMs: number): AsyncGenerator<string> {
-  const draw = new Draw(seed)
+  const draw = new RandomStream(seed)
   const forMs = Math.min(maxMs, QUARTER_MS)
   const scenes = Array.from({ length: 40 }, () => drawTrouble(draw, ['errors']))
   const results = (await playScenes(seed, scenes, forMs)).map(({ users, estimates }) => {
@@ -32,12 +32,12 @@ async function* estimateFigures(seed: number, maxMs: number): AsyncGenerator<str
   for (const least of [0, 0.12]) {
     const errors = results.flatMap(({ truth, error }) => (truth >= least ? error : []))
     const [median, ninth, most] = [0.5, 0.9, 1].map((rank) => quantile(errors, rank).toFixed(1))
-    yield `  true share from ${formatShare(least)}: ${errors.filter((one) => one <= 5).length} of ${errors.length} scenes are within 5 points; median ${median}, 9 of 10 within ${ninth}, at most ${most}`
+    yield `  true share from ${formatShare(least)}: ${errors.filter((error) => error <= 5).length} of ${errors.length} scenes are within 5 points; median ${median}, 9 of 10 within ${ninth}, at most ${most}`
   }
 }
 
 /** Pools in which a given share of the requests fails, by name. */
-const SHAPES: Readonly<Record<string, (share: number) => Scene>> = {
+const SHAPES: Readonly<Record<string, (share: number) => ShareScene>> = {
   'the only machine': (share) => ({ pools: [[erring(share)]] }),
   'beside a dead one': (share) => withStandby(DEAD, erring(share)),
   'beside a drained one': (share) => withStandby({ override: 'drain' }, erring(share)),
@@ -69,14 +69,14 @@ async function* pagedFigures(seed: number, maxMs: number): AsyncGenerator<string
 
 const REPEATS = 5
 
-function formatDelays(pages: readonly (Notice | undefined)[]): string {
+function formatDelays(pages: readonly (ArrivedNotice | undefined)[]): string {
   const delays = pages.map((page) => ((page?.at ?? Number.POSITIVE_INFINITY) - FAILS_AT) / 1000)
   const median = quantile(delays, 0.5)
   return `${delays.filter(Number.isFinite).length} paged${Number.isFinite(median) ? `, median ${Math.round(median)} s` : ''}`
 }
 
 async function* quietFigures(seed: number, maxMs: number): AsyncGenerator<string> {
-  const draw = new Draw(seed)
+  const draw = new RandomStream(seed)
   for (const plot of Object.keys(QUIET_PLOTS)) {
     const scenes = (['init', 'plain', 'slow'] as const).flatMap((check) =>
       [undefined, 60, 300].flatMap((ttl) => Array.from({ length: 2 }, () => drawQuiet(draw, plot, check, ttl))),
@@ -89,11 +89,11 @@ async function* quietFigures(seed: number, maxMs: number): AsyncGenerator<string
 }
 
 interface Played extends Observed {
-  readonly pages: readonly Notice[]
+  readonly pages: readonly ArrivedNotice[]
 }
 
 /** Services share a fleet, but each has a receiver of its own, so that no page waits for another. */
-async function playScenes(seed: number, scenes: readonly Scene[], forMs: number): Promise<readonly Played[]> {
+async function playScenes(seed: number, scenes: readonly ShareScene[], forMs: number): Promise<readonly Played[]> {
   if (scenes.length === 0) return []
   const history = shareFleet(seed, forMs)
   const services = scenes.slice(0, FLEET_SERVICES).map((scene) => observe(history, scene))
@@ -103,7 +103,7 @@ async function playScenes(seed: number, scenes: readonly Scene[], forMs: number)
     problems: 'off',
   }))
   Object.assign(history.settings.more, { notify })
-  let pages: readonly Notice[] = []
+  let pages: readonly ArrivedNotice[] = []
   history.judges.push((world) => {
     if (world.timeline.now === history.endMs) pages = noticesOf(world).filter(({ status }) => status === 'down')
   })
@@ -117,7 +117,7 @@ async function playScenes(seed: number, scenes: readonly Scene[], forMs: number)
 
 const FLEET_SERVICES = 10
 
-function isOfShare({ kind }: Notice): boolean {
+function isOfShare({ kind }: ArrivedNotice): boolean {
   return kind === 'requests_failing'
 }
 

@@ -4,12 +4,12 @@ import { type SavedAgent, startAgent } from '@windrose/server'
 import { guardDisk, StateFile } from '@windrose/system'
 import { CONTROL_SERVER } from '../layout.ts'
 import { openDisk } from './disk.ts'
-import { Machine, STATE_DIR } from './machine.ts'
+import { SimulatedMachine, STATE_DIR } from './machine.ts'
 import { startSimulatedProber } from './prober.ts'
 import type { SimulatedProcess } from './process.ts'
 
 /** Runs a real agent. */
-export class AgentMachine extends Machine {
+export class AgentMachine extends SimulatedMachine {
   protected boot(process: SimulatedProcess): void {
     const { name, site: vantage } = this.member
     const { clock, chance } = process

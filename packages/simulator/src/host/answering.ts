@@ -1,5 +1,5 @@
 import type { Answering } from '@windrose/answering'
-import { checkTsig, nameLoad, nameQuestions, sign } from '@windrose/answering'
+import { checkTsig, labelLoadCells, labelQuestionCells, sign } from '@windrose/answering'
 import type { Host } from '@windrose/core'
 import { COUNTER_CELLS, createGains, Exchange, RELAYED, Runtime, respond, SILENCE } from '@windrose/nameserver'
 import type { SimulatedProcess } from './process.ts'
@@ -63,9 +63,9 @@ export class SimulatedAnswering implements Answering {
   }
 
   readonly publish: Answering['publish'] = (snapshot) => this.runtime.take(snapshot)
-  readonly load: Answering['load'] = () => nameLoad(this.runtime.snapshot, this.runtime.load)
+  readonly load: Answering['load'] = () => labelLoadCells(this.runtime.snapshot, this.runtime.load)
   readonly questions: Answering['questions'] = () =>
-    nameQuestions(this.runtime.snapshot, this.runtime.questions, this.runtime.counters)
+    labelQuestionCells(this.runtime.snapshot, this.runtime.questions, this.runtime.counters)
   readonly threads: Answering['threads'] = () => []
   readonly takeSamples: Answering['takeSamples'] = () => this.samples
   readonly takeNotified: Answering['takeNotified'] = () => new Set()

@@ -1,5 +1,5 @@
 import { basename, dirname } from 'node:path'
-import { type Disk, type Draft, type FileInfo, reasonOf } from '@windrose/system'
+import { type Disk, describeFileError, type FileDraft, type FileInfo } from '@windrose/system'
 import type { SimulatedProcess } from './process.ts'
 
 /** The octets of a file. Adding to them copies nothing, and leaves them as they are for a backup. */
@@ -16,7 +16,7 @@ class Content {
 
   read(): Buffer {
     const pieces: Buffer[] = []
-    for (let one: Content | undefined = this; one !== undefined; one = one.#before) pieces.push(one.#last)
+    for (let piece: Content | undefined = this; piece !== undefined; piece = piece.#before) pieces.push(piece.#last)
     if (pieces.length > 1) [this.#last, this.#before] = [Buffer.concat(pieces.reverse()), undefined]
     return this.#last
   }
@@ -31,7 +31,7 @@ interface File {
 }
 
 /** The files of a machine, by absolute path. Folders are not modelled: each exists. */
-export class Files {
+export class SimulatedFiles {
   readonly #files = new Map<string, File>()
   readonly #wallMs: () => number
   #lastIno = 0
@@ -98,7 +98,7 @@ export class Files {
 export type Backup = ReadonlyMap<string, File>
 
 /** The files as a process reaches them. Writes take a moment, fail while the disk is full, and are steps at which it may die. */
-export function openDisk(files: Files, process: SimulatedProcess): Disk {
+export function openDisk(files: SimulatedFiles, process: SimulatedProcess): Disk {
   const read = (path: string): Buffer => files.get(path).content.read()
   const stat = (path: string): FileInfo => {
     const { content, ino, changedAt } = files.get(path)
@@ -128,7 +128,7 @@ export function openDisk(files: Files, process: SimulatedProcess): Disk {
       try {
         return read(path)
       } catch (error) {
-        return { problem: reasonOf(error), code: (error as NodeJS.ErrnoException).code }
+        return { problem: describeFileError(error), code: (error as NodeJS.ErrnoException).code }
       }
     },
     readText: (path) => read(path).toString(),
@@ -153,7 +153,7 @@ const WRITE_MS = 20
 /** A write that hangs ends at most so long after the fault. */
 const HUNG_POLL_MS = 250
 
-async function collect(write: (draft: Draft) => Promise<void>): Promise<Buffer> {
+async function collect(write: (draft: FileDraft) => Promise<void>): Promise<Buffer> {
   let pieces: Buffer[] = []
   await write({
     writeFile: async (content) => void pieces.push(Buffer.from(content)),

@@ -1,4 +1,4 @@
-import type { Draw } from '../draw.ts'
+import type { RandomStream } from '../random-stream.ts'
 
 /**
  * When an HTTP probe connects and ends, over a network that loses this share of its packets, if the origin works. It is a model: two round
@@ -9,7 +9,7 @@ export function lossyProbe(
   loss: number,
   roundTripMs: number,
   isSlow: boolean,
-  draw: Draw,
+  draw: RandomStream,
 ): { readonly connectMs: number; readonly endMs: number } {
   const exchangeMs = (firstWaitMs: number): number => {
     let lostMs = 0

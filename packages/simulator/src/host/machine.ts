@@ -1,41 +1,41 @@
 import type { Logger } from 'pino'
-import type { Draw } from '../draw.ts'
-import type { Layout, Member } from '../layout.ts'
+import type { FleetLayout, NetworkMember } from '../layout.ts'
+import type { RandomStream } from '../random-stream.ts'
 import type { Network } from '../world/network.ts'
 import type { Outside } from '../world/outside.ts'
-import { Files } from './disk.ts'
+import { SimulatedFiles } from './disk.ts'
 import { SimulatedProcess } from './process.ts'
 import { type SimulatedStore, StoreConnection } from './store.ts'
 import type { Timeline } from './timeline.ts'
 
 /** What a machine needs of its world. */
 interface Surroundings {
-  readonly layout: Layout
-  readonly draw: Draw
+  readonly layout: FleetLayout
+  readonly draw: RandomStream
   readonly timeline: Timeline
   readonly network: Network
   readonly outside: Outside
   readonly stores: readonly SimulatedStore[]
-  folderOf(member: Member): string
+  folderOf(member: NetworkMember): string
   logOf(process: SimulatedProcess): Logger
 }
 
 /** The machine of a server or an agent. Its files outlast its processes. */
-export abstract class Machine {
-  readonly member: Member
-  readonly files: Files
+export abstract class SimulatedMachine {
+  readonly member: NetworkMember
+  readonly files: SimulatedFiles
   protected readonly world: Surroundings
   /** The latest process, which may be dead. */
   process: SimulatedProcess | undefined
   /** Ends the latest process in good order, once it has started. */
   protected shutDown: (() => Promise<void>) | undefined
-  readonly #draw: Draw
+  readonly #draw: RandomStream
   #starts = 0
 
-  constructor(member: Member, world: Surroundings) {
+  constructor(member: NetworkMember, world: Surroundings) {
     this.member = member
     this.world = world
-    this.files = new Files(() => world.network.wallMs(member))
+    this.files = new SimulatedFiles(() => world.network.wallMs(member))
     this.#draw = world.draw.fork(member.name)
   }
 

@@ -1,5 +1,5 @@
 import { type ProbeHooks, type Prober, type ProberHost, startProber } from '@windrose/agent'
-import type { ProberOptions } from '@windrose/core'
+import type { HostProberOptions } from '@windrose/core'
 import { asksApplication, hasRoles, type ProbeResult, type ProbeTarget } from '@windrose/health'
 import { OUTSIDE } from '../layout.ts'
 import type { OriginLimit } from '../world/origin-limits.ts'
@@ -9,7 +9,7 @@ import type { SimulatedProcess } from './process.ts'
 /** The real prober, with its schedule and its rules. Only the packets are simulated. */
 export function startSimulatedProber(
   process: SimulatedProcess,
-  { name, memory, onStateChange }: Pick<ProberOptions, 'name' | 'memory' | 'onStateChange'>,
+  { name, memory, onStateChange }: Pick<HostProberOptions, 'name' | 'memory' | 'onStateChange'>,
 ): Prober {
   const { clock, chance, network, member } = process
   const host: ProberHost = {

@@ -1,14 +1,14 @@
 import type { Cancel, Clock } from '@windrose/system'
-import type { Draw } from '../draw.ts'
-import type { Member } from '../layout.ts'
+import type { NetworkMember } from '../layout.ts'
+import type { RandomStream } from '../random-stream.ts'
 import type { Network } from '../world/network.ts'
 import type { Timeline } from './timeline.ts'
 
 /** One run of a program on a machine. All that reaches its code passes `after`, so it can be starved or killed at any step. */
 export class SimulatedProcess {
-  readonly member: Member
+  readonly member: NetworkMember
   readonly network: Network
-  readonly chance: Draw
+  readonly chance: RandomStream
   readonly clock: Clock
   /** On the timeline. */
   readonly startedAt: number
@@ -16,7 +16,7 @@ export class SimulatedProcess {
   #isAlive = true
   #stepsLeft = Number.POSITIVE_INFINITY
 
-  constructor(member: Member, timeline: Timeline, network: Network, chance: Draw) {
+  constructor(member: NetworkMember, timeline: Timeline, network: Network, chance: RandomStream) {
     this.member = member
     this.network = network
     this.chance = chance

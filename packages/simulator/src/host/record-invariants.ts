@@ -1,6 +1,6 @@
 import { type EndpointRecord, type Fleet, isInMaintenance, isKeptOut, type PoolRecord } from '@windrose/fleet'
 import { isAlive, isUpState } from '@windrose/health'
-import { healthOf, isCandidate, isTakenOut, presentState, type Service } from '@windrose/steering'
+import { healthOf, isCandidate, isTakenOut, presentPoolState, type Service } from '@windrose/steering'
 import { type LivedTime, LONG_AGO, NO_END } from '@windrose/system'
 
 /** What must be true, in words, and whether it is. */
@@ -65,17 +65,19 @@ function ofPool(
   const { health } = endpointIndex.table
   const { state, since, servedUntil, passesChecks } = pool[family]
   const weighted = service.pools[position]!.endpoints.filter(({ weight }) => weight > 0)
-  const own = weighted.filter((one) => isCandidate(one, family))
-  const present = own.length === 0 ? 'empty' : (presentState({ service, family, view: 0, health }, position) ?? 'open')
+  const own = weighted.filter((endpoint) => isCandidate(endpoint, family))
+  const present =
+    own.length === 0 ? 'empty' : (presentPoolState({ service, family, view: 0, health }, position) ?? 'open')
   return {
     'its state is that of its cells':
       state === 'starting' ? present !== 'ok' && present !== 'empty' : state === present,
     'it serves while an address is up':
       (servedUntil === NO_END) === own.some(({ index }) => healthOf(health, index).state === 'up'),
     'it passes its checks while an address does':
-      passesChecks === own.some((one) => isUpState(records.of(one).memory.verdict)),
+      passesChecks === own.some((endpoint) => isUpState(records.of(endpoint).memory.verdict)),
     'it is kept out while all its endpoints are':
-      (pool.keptOutUntil === NO_END) === (weighted.length > 0 && weighted.every((one) => isKeptOut(records.of(one)))),
+      (pool.keptOutUntil === NO_END) ===
+      (weighted.length > 0 && weighted.every((endpoint) => isKeptOut(records.of(endpoint)))),
     'it has failed if a family is down': state !== 'down' || pool.failure === 'down',
     'its times are past': arePast([since, servedUntil, pool.keptOutUntil, pool.unknownUntil], contact.at.now),
   }

@@ -10,7 +10,7 @@ import { runWhatIf } from '@windrose/what-if'
 import type { FastifyInstance } from 'fastify'
 import { SimulatedAnswering } from './answering.ts'
 import { openDisk } from './disk.ts'
-import { Machine, STATE_DIR } from './machine.ts'
+import { SimulatedMachine, STATE_DIR } from './machine.ts'
 import { startSimulatedProber } from './prober.ts'
 import type { SimulatedProcess } from './process.ts'
 import { findBrokenRecord } from './record-invariants.ts'
@@ -22,7 +22,7 @@ interface ShareStep {
 }
 
 /** Runs a real server with all its features. Others reach it only as users do: by DNS, and by the control API. */
-export class ServerMachine extends Machine {
+export class ServerMachine extends SimulatedMachine {
   /** When a request to reload last arrived. */
   reloadAskedAt: number = Number.NEGATIVE_INFINITY
   /** When the latest process began to answer queries. Infinity while it starts. */

@@ -8,7 +8,7 @@ import {
   serverAcl,
   WRITTEN_BY_AGENTS,
 } from '@windrose/store'
-import type { Member } from '../layout.ts'
+import type { NetworkMember } from '../layout.ts'
 import type { SimulatedProcess } from './process.ts'
 import type { Timeline } from './timeline.ts'
 
@@ -16,7 +16,7 @@ type Values = Map<string, { readonly octets: Uint8Array; readonly writtenAt: num
 
 /** One Redis, which keeps nothing on its disk. */
 export class SimulatedStore {
-  readonly member: Member
+  readonly member: NetworkMember
   readonly connections: Set<StoreConnection> = new Set()
   /** The octets of the values that each machine has read, by its name. */
   readonly octetsRead: Map<string, number> = new Map()
@@ -24,7 +24,7 @@ export class SimulatedStore {
   #values: Values = new Map()
   #frozen: Values | undefined
 
-  constructor(member: Member, timeline: Timeline) {
+  constructor(member: NetworkMember, timeline: Timeline) {
     this.member = member
     this.#timeline = timeline
   }
@@ -83,7 +83,7 @@ export class StoreConnection implements Store {
   #busyUntil = 0
 
   constructor(store: SimulatedStore, process: SimulatedProcess, timeline: Timeline) {
-    this.label = urlOf(store.member)
+    this.label = simulatedStoreUrl(store.member)
     this.link = { up: false, since: process.clock.wallMs(), reason: CONNECTING }
     this.#store = store
     this.#process = process
@@ -192,11 +192,11 @@ const SILENT_MS = 3000
 const LOST = new Error('no answer')
 
 /** Returns the URL of a simulated store. */
-export function urlOf({ name }: Member): string {
+export function simulatedStoreUrl({ name }: NetworkMember): string {
   return `redis://${name}.invalid:6379`
 }
 
-function writableKeys({ role, site: vantage, name }: Member): RegExp {
+function writableKeys({ role, site: vantage, name }: NetworkMember): RegExp {
   const rules = role === 'agent' ? agentAcl('', { vantage, name }, WRITTEN_BY_AGENTS) : serverAcl('')
   const patterns = rules
     .matchAll(/ ~windrose:\{\}:(\S+)/g)

@@ -77,6 +77,6 @@ export class Timeline {
   }
 }
 
-function isEarlier(one: Timer, other: Timer): boolean {
-  return one.at === other.at ? one.order < other.order : one.at < other.at
+function isEarlier(a: Timer, b: Timer): boolean {
+  return a.at === b.at ? a.order < b.order : a.at < b.at
 }

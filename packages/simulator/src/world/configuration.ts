@@ -3,8 +3,8 @@ import { resolve } from 'node:path'
 import type { Grant } from '@windrose/config'
 import { formatFleetKeys, hashToken, writerKey } from '@windrose/system'
 import { STATE_DIR } from '../host/machine.ts'
-import { urlOf } from '../host/store.ts'
-import { addressAt, CONTROL_SERVER, type Layout, type Member, nameServerAddress } from '../layout.ts'
+import { simulatedStoreUrl } from '../host/store.ts'
+import { addressAt, CONTROL_SERVER, type FleetLayout, type NetworkMember, nameServerAddress } from '../layout.ts'
 
 /** Clients are placed by `geo.networks`, so the smallest database will do. The simulator runs in the root of the workspace. */
 const DATABASE = resolve('geo-data/test.mmdb')
@@ -36,7 +36,7 @@ export interface Settings {
 }
 
 /** Returns the settings that each history begins with. */
-export function baseSettings({ sites }: Layout): Settings {
+export function baseSettings({ sites }: FleetLayout): Settings {
   return {
     sites: Object.fromEntries(sites.map((site, i) => [site, { at: [0, ((30 * i) % 330) - 150] }])),
     checks: { tcp: { type: 'tcp', port: 80, interval: '2s', timeout: '500ms', rise: 4, fall: 2 } },
@@ -55,13 +55,17 @@ export function tokenOf(name: string): string {
 }
 
 /** The files in the folder of a server or an agent, by name. */
-export function filesOf(member: Member, layout: Layout, settings: Settings): Readonly<Record<string, string>> {
-  const writers = [...layout.servers, ...layout.agents].map((one): [string, KeyObject[]] => [
-    writerKey({ kind: one.role as 'server' | 'agent', vantage: one.site, name: one.name }),
-    [createPublicKey(keyOf(one))],
+export function filesOf(
+  member: NetworkMember,
+  layout: FleetLayout,
+  settings: Settings,
+): Readonly<Record<string, string>> {
+  const writers = [...layout.servers, ...layout.agents].map((member): [string, KeyObject[]] => [
+    writerKey({ kind: member.role as 'server' | 'agent', vantage: member.site, name: member.name }),
+    [createPublicKey(privateKeyOf(member))],
   ])
   const keys = {
-    'fleet.key': keyOf(member).export({ format: 'pem', type: 'pkcs8' }).toString(),
+    'fleet.key': privateKeyOf(member).export({ format: 'pem', type: 'pkcs8' }).toString(),
     'fleet.yaml': formatFleetKeys(new Map(writers)),
   }
   if (member.role === 'agent') return keys
@@ -79,19 +83,22 @@ export function filesOf(member: Member, layout: Layout, settings: Settings): Rea
 }
 
 /** The files of a revision with these settings. */
-export function revisionOf(layout: Layout, settings: Settings): Readonly<Record<string, string>> {
+export function revisionOf(layout: FleetLayout, settings: Settings): Readonly<Record<string, string>> {
   const keys = Object.entries(sharedKeysOf(layout, settings)).filter(([key]) => key !== 'sources')
   return { 'windrose.yaml': JSON.stringify(Object.fromEntries(keys)), 'records.zone': zoneFileOf(layout, settings) }
 }
 
-function zoneFileOf(layout: Layout, { records, checksNameServers }: Settings): string {
+function zoneFileOf(layout: FleetLayout, { records, checksNameServers }: Settings): string {
   const hosts = checksNameServers
-    ? layout.servers.flatMap((one) => [`@ NS ${one.name}`, `${one.name} A ${nameServerAddress(layout, one)}`])
+    ? layout.servers.flatMap((server) => [
+        `@ NS ${server.name}`,
+        `${server.name} A ${nameServerAddress(layout, server)}`,
+      ])
     : ['@ NS ns1', 'ns1 A 192.0.2.53']
   return ['$TTL 300', '@ SOA ns1 hostmaster 1 3600 900 604800 30', ...hosts, ...records, ''].join('\n')
 }
 
-function configurationOf(member: Member, layout: Layout, settings: Settings): object {
+function configurationOf(member: NetworkMember, layout: FleetLayout, settings: Settings): object {
   const { name, site } = member
   return {
     listen: [`${settings.checksNameServers ? nameServerAddress(layout, member) : '192.0.2.53'}:53`],
@@ -103,7 +110,7 @@ function configurationOf(member: Member, layout: Layout, settings: Settings): ob
       name,
       vantage: site,
       vantages: settings.vantages,
-      stores: layout.stores.map(urlOf),
+      stores: layout.stores.map(simulatedStoreUrl),
       control: [CONTROL_SERVER],
       ...(settings.rampMs !== undefined && { ramp: `${settings.rampMs / 1000}s` }),
       ...(layout.isSigned && { keys: 'fleet.yaml', signing_key: 'fleet.key' }),
@@ -115,15 +122,15 @@ function configurationOf(member: Member, layout: Layout, settings: Settings): ob
   }
 }
 
-function sharedKeysOf(layout: Layout, { sites, checks, services, zone, more }: Settings): object {
-  const networks = layout.sites.map((one) => ({ prefix: `${addressAt(layout, one, 0, 0)}/16`, sites: [one] }))
+function sharedKeysOf(layout: FleetLayout, { sites, checks, services, zone, more }: Settings): object {
+  const networks = layout.sites.map((site) => ({ prefix: `${addressAt(layout, site, 0, 0)}/16`, sites: [site] }))
   return {
     geo: { databases: [DATABASE], networks },
     sites,
     checks: Object.fromEntries(Object.entries(checks).map(([name, check]) => [name, withLayoutKeys(layout, check)])),
     // The capacity of a site would move the clients of all subjects.
     services: Object.fromEntries(
-      Object.entries(services).map(([one, keys]) => [one, { capacity: 'off', ...sayUnchecked(keys) }]),
+      Object.entries(services).map(([serviceName, keys]) => [serviceName, { capacity: 'off', ...sayUnchecked(keys) }]),
     ),
     zones: { [ZONE]: { records: 'records.zone', ...zone } },
     ...more,
@@ -142,7 +149,7 @@ export const DEFAULT_KEYS: object = Object.fromEntries(
 )
 
 /** The judges know the times of a check with an interval of its own, so it has only the extra probes that it or the layout asks for. */
-function withLayoutKeys({ hasDownAfter, keepsConnections }: Layout, check: object): object {
+function withLayoutKeys({ hasDownAfter, keepsConnections }: FleetLayout, check: object): object {
   if (!('interval' in check)) return check
   const isHttp = 'type' in check && check.type === 'http'
   return {
@@ -155,7 +162,7 @@ function withLayoutKeys({ hasDownAfter, keepsConnections }: Layout, check: objec
 }
 
 /** The same key in each history. */
-function keyOf({ name }: Member): KeyObject {
+function privateKeyOf({ name }: NetworkMember): KeyObject {
   const key = Buffer.concat([PRIVATE_DER, hash('sha256', name, 'buffer')])
   return createPrivateKey({ key, format: 'der', type: 'pkcs8' })
 }

@@ -1,6 +1,6 @@
 import { formatSpan } from '@windrose/text'
-import type { Draw } from '../draw.ts'
-import type { Layout } from '../layout.ts'
+import type { FleetLayout } from '../layout.ts'
+import type { RandomStream } from '../random-stream.ts'
 
 /** Something that goes wrong at a site, on a machine, or between two of them. */
 export interface Fault {
@@ -72,7 +72,12 @@ export function formatFault({ kind, at, to, skewMs }: Fault): string {
 }
 
 /** `addresses` are those of the endpoints. */
-export function drawFault(draw: Draw, kind: FaultKind, layout: Layout, addresses: readonly string[]): Fault {
+export function drawFault(
+  draw: RandomStream,
+  kind: FaultKind,
+  layout: FleetLayout,
+  addresses: readonly string[],
+): Fault {
   const { sites, servers, agents, stores } = layout
   switch (FAULTS[kind][0]) {
     case 'site':

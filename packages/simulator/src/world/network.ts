@@ -1,7 +1,7 @@
 import type { ProbeResult } from '@windrose/health'
-import { Draw } from '../draw.ts'
 import type { Timeline } from '../host/timeline.ts'
-import { type Layout, type Member, OUTSIDE, siteOf, somebodyAt } from '../layout.ts'
+import { type FleetLayout, type NetworkMember, OUTSIDE, siteOf, somebodyAt } from '../layout.ts'
+import { RandomStream } from '../random-stream.ts'
 import { type Fault, type FaultKind, FLEET } from './faults.ts'
 import { type GrayFailure, isSeenFrom } from './gray-failure.ts'
 import { Origins } from './origins.ts'
@@ -27,15 +27,15 @@ export class Network {
   /** How many kept connections each prober renews in a second. At the real rate, a small fleet would seldom use one twice. */
   renewalsPerSecond = 1
   /** The address that a prober finds for a host name. By default no name leads to a machine. */
-  findHost: (name: string, from: Member) => string | undefined = () => undefined
+  findHost: (name: string, from: NetworkMember) => string | undefined = () => undefined
   /** The server that answers a prober's queries at an address now. */
-  findNameServer: (address: string, from: Member) => Member | undefined = () => undefined
-  readonly #layout: Layout
+  findNameServer: (address: string, from: NetworkMember) => NetworkMember | undefined = () => undefined
+  readonly #layout: FleetLayout
   readonly #timeline: Timeline
   #faults: readonly Fault[] = []
   #skippedMs = 0
 
-  constructor(layout: Layout, timeline: Timeline) {
+  constructor(layout: FleetLayout, timeline: Timeline) {
     this.#layout = layout
     this.#timeline = timeline
     this.origins = new Origins(timeline)
@@ -89,43 +89,43 @@ export class Network {
   }
 
   /** The time of day that a machine shows, in epoch milliseconds. */
-  wallMs({ name }: Member): number {
+  wallMs({ name }: NetworkMember): number {
     let time = EPOCH_MS + this.#skippedMs + this.#timeline.now
     for (const { at, skewMs = 0 } of this.#faults) if (at === name) time += skewMs
     return time
   }
 
   /** How long a process must wait for the processor. */
-  pauseMs({ name }: Member): number {
+  pauseMs({ name }: NetworkMember): number {
     const phase = this.#timeline.now % STARVED_PERIOD_MS
     return phase >= STARVED_RUN_MS && this.has('starved', name) ? STARVED_PERIOD_MS - phase : 0
   }
 
   /** How long a packet takes in one direction. */
-  delayMs(from: Member, to: Member, draw: Draw): number {
+  delayMs(from: NetworkMember, to: NetworkMember, draw: RandomStream): number {
     return (from.site === to.site ? 1 : draw.between(20, 120)) + (this.has('slow', to.name) ? SLOW_MS : 0)
   }
 
   /** Whether a connection over the Internet succeeds. */
-  reaches(from: Member, to: Member): boolean {
+  reaches(from: NetworkMember, to: NetworkMember): boolean {
     return (
       this.#connects(from, to) && (from.site === to.site || !(this.has('nat', from.site) || this.has('nat', to.site)))
     )
   }
 
   /** Whether the servers of `health.control` respond. */
-  reachesControl(from: Member): boolean {
+  reachesControl(from: NetworkMember): boolean {
     return this.reaches(from, OUTSIDE) && !this.has('control', FLEET)
   }
 
-  reachesStore(from: Member, store: Member): boolean {
+  reachesStore(from: NetworkMember, store: NetworkMember): boolean {
     if (this.has('lost', store.name) || this.has('old', store.name) || this.has('storeless', FLEET)) return false
     if (this.has('unresolved', from.name)) return false
     return this.#connects(from, store) && (from.site === store.site || !this.has('management', from.site))
   }
 
   /** What a probe of an address gives. */
-  probe(from: Member, address: string, port?: number): ProbeResult['outcome'] {
+  probe(from: NetworkMember, address: string, port?: number): ProbeResult['outcome'] {
     const site = siteOf(this.#layout, address)
     if (this.has('flatterer', from.name)) return 'success'
     if (this.has('blind', from.name) || this.has('unresolved', from.name) || this.has('unprobed', site))
@@ -134,7 +134,7 @@ export class Network {
   }
 
   /** Whether a probe gets any packet back. */
-  isHeard(from: Member, address: string, port?: number): boolean {
+  isHeard(from: NetworkMember, address: string, port?: number): boolean {
     const site = siteOf(this.#layout, address)
     if (port === CLOSED_PORT || (port === FIRST_SITE_PORT && from.site !== this.#layout.sites[0])) return false
     const isShut =
@@ -144,14 +144,14 @@ export class Network {
   }
 
   /** The gray failure that the probes of a machine meet at an address. */
-  grayFailureFor(from: Member, address: string): GrayFailure | undefined {
+  grayFailureFor(from: NetworkMember, address: string): GrayFailure | undefined {
     const failure = this.grayFailures.get(address)
     return failure && isSeenFrom(failure, from.site, siteOf(this.#layout, address)) ? failure : undefined
   }
 
   /** With `loss`: an origin is slow for one in a hundred stretches of 5 s, for all places at once. */
   isSlow(address: string): boolean {
-    return new Draw(`${address} ${Math.floor(this.#timeline.now / 5000)}`).chance(0.01)
+    return new RandomStream(`${address} ${Math.floor(this.#timeline.now / 5000)}`).chance(0.01)
   }
 
   /** Whether an endpoint works for users outside. */
@@ -166,7 +166,7 @@ export class Network {
     return site !== OUTSIDE.site && !this.has('dead', site) && !this.has('sick', address)
   }
 
-  #connects({ name, site: from }: Member, { site: to }: Member): boolean {
+  #connects({ name, site: from }: NetworkMember, { site: to }: NetworkMember): boolean {
     if (this.has('burn', from) || this.has('burn', to) || this.has('uplink', name)) return false
     if (from === to) return true
     if (this.has('cut', from) || this.has('cut', to) || this.has('filter', from)) return false

@@ -12,10 +12,10 @@ import type { OriginLimit } from './origin-limits.ts'
  *   slow         it answers just in time
  *   off          no machine answers at its address
  */
-export type Condition = 'restarting' | 'erring' | 'redirecting' | 'overloaded' | 'patchy' | 'slow' | 'off'
+export type OriginCondition = 'restarting' | 'erring' | 'redirecting' | 'overloaded' | 'patchy' | 'slow' | 'off'
 
 interface Spell {
-  readonly condition: Condition
+  readonly condition: OriginCondition
   readonly from: number
   readonly to: number
 }
@@ -38,13 +38,13 @@ export class Origins {
   }
 
   /** Without `forMs` the condition lasts until the end. */
-  set(address: string, condition: Condition, forMs: number = Number.POSITIVE_INFINITY): void {
+  set(address: string, condition: OriginCondition, forMs: number = Number.POSITIVE_INFINITY): void {
     const from = this.#timeline.now
     this.#spells.set(address, [...(this.#spells.get(address) ?? []), { condition, from, to: from + forMs }])
   }
 
   /** Undefined if the origin is well. Of conditions that overlap, the earliest counts. */
-  conditionOf(address: string): Condition | undefined {
+  conditionOf(address: string): OriginCondition | undefined {
     return this.#spells.get(address)?.find(({ to }) => to > this.#timeline.now)?.condition
   }
 

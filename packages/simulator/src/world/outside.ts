@@ -2,7 +2,7 @@ import { formatName, type Message, queryMessage, Rcode, type Rr } from '@windros
 import { type DnsClient, NoResponse } from '@windrose/dns-client'
 import type { SimulatedProcess } from '../host/process.ts'
 import type { Timeline } from '../host/timeline.ts'
-import { type Member, OUTSIDE } from '../layout.ts'
+import { type NetworkMember, OUTSIDE } from '../layout.ts'
 import { FLEET } from './faults.ts'
 
 /** What a resolver says about a name. `silent`: nothing. */
@@ -11,7 +11,7 @@ export type Resolution = readonly Rr[] | 'nxdomain' | 'servfail' | 'silent'
 /** A notice that the receiver has got. `at` is on the timeline. */
 export interface ReceivedNotice {
   readonly at: number
-  readonly from: Member
+  readonly from: NetworkMember
   readonly body: object
   /** False if its sender gets no response. */
   readonly isAnswered: boolean
@@ -24,13 +24,14 @@ export interface KnownPool {
   /** It also fails by what callers report, or by their silence: pushes, readiness and leases. */
   readonly hasCallers: boolean
   /** Whether callers have taken an address from a server since a time. Undefined if they may have. */
-  readonly wasWithdrawn: (server: Member, address: string, since: number) => boolean | undefined
+  readonly wasWithdrawn: (server: NetworkMember, address: string, since: number) => boolean | undefined
 }
 
 /** The other programs that servers talk to: their resolvers, and the receiver of notices. */
 export class Outside {
   /** By name with a final dot; all others get SERVFAIL. A subject decides what a resolver says while it is `misled`. */
-  readonly names: Map<string, (question: { from: Member; qtype: number; isTcp: boolean }) => Resolution> = new Map()
+  readonly names: Map<string, (question: { from: NetworkMember; qtype: number; isTcp: boolean }) => Resolution> =
+    new Map()
   readonly notices: ReceivedNotice[] = []
   /** The notices that did not arrive. Their senders cannot know that. */
   readonly lostNotices: ReceivedNotice[] = []
@@ -39,7 +40,7 @@ export class Outside {
   /** Whether the receiver runs beside each server, so that it also gets the notices of one that is cut off. */
   isReceiverLocal = false
   /** How long the receiver takes to confirm a notice that it has got from a server. */
-  confirmMs: (from: Member) => number = () => 0
+  confirmMs: (from: NetworkMember) => number = () => 0
   /** A wrong check is in force, so notices no longer follow from the faults. */
   isMisconfigured = false
   /** Teams restart and drain their pools beside the faults. */

@@ -55,7 +55,9 @@ export function transferWithSerial({ process, dns }: ServerMachine): Copy | unde
   const options = { copies, keys: settings.tsigKeys, sign, now: process.clock.wallMs, onTransfer: () => undefined }
   const messages = sendZone(queryFor(`${ZONE}.`, Rtype.AXFR), { source: SECONDARY, family: 4 }, options)
   if (messages === undefined) return undefined
-  const answers = [...{ [Symbol.iterator]: () => messages }].flatMap((one) => (parseMessage(one) as Message).answers)
+  const answers = [...{ [Symbol.iterator]: () => messages }].flatMap(
+    (message) => (parseMessage(message) as Message).answers,
+  )
   const copy = { serial: readSoa(answers[0]!).serial, records: answers.flatMap(formatRecord) }
   TRANSFERS.set(copies, copy)
   return copy

@@ -11,7 +11,7 @@ import {
 } from '@windrose/dns'
 import { formatAddress, readAddress } from '@windrose/ip'
 import type { ServerMachine } from '../host/server-machine.ts'
-import { addressAt, type Member, OUTSIDE } from '../layout.ts'
+import { addressAt, type NetworkMember, OUTSIDE } from '../layout.ts'
 import { tokenOf, ZONE } from './configuration.ts'
 import { resolve } from './resolver.ts'
 import type { World } from './world.ts'
@@ -24,7 +24,7 @@ import type { World } from './world.ts'
 export type Family = 'ipv4' | 'ipv6'
 
 /** What a client gets for a query. */
-export interface Answer {
+export interface ClientAnswer {
   /** Such as NOERROR. */
   readonly rcode: string
   /** In ascending order. */
@@ -41,7 +41,7 @@ export function ask(
   label: string,
   site: string = world.layout.sites[0]!,
   family: Family = 'ipv4',
-): Answer | undefined {
+): ClientAnswer | undefined {
   const answer = askWithTtl(world, server, label, site, family)
   return answer && { rcode: answer.rcode, addresses: answer.addresses }
 }
@@ -49,7 +49,7 @@ export function ask(
 /** The answers to several networks at the first site. They differ while a pool sheds a part of its clients. */
 export function askNetworks(world: World, server: ServerMachine, label: string): readonly (readonly string[])[] {
   const answers = [0, 1, 2, 3].map((subnet) => askWithTtl(world, server, label, world.layout.sites[0]!, 'ipv4', subnet))
-  return answers.flatMap((one) => (one === undefined ? [] : [one.addresses]))
+  return answers.flatMap((answer) => (answer === undefined ? [] : [answer.addresses]))
 }
 
 /** The same as `ask`, for a cache. An answer without records has the TTL 0. */
@@ -60,7 +60,7 @@ export function askWithTtl(
   site: string,
   family: Family = 'ipv4',
   subnet = 255,
-): (Answer & { readonly ttlSeconds: number }) | undefined {
+): (ClientAnswer & { readonly ttlSeconds: number }) | undefined {
   if (!server.process?.isRunning) return undefined
   const client = readAddress(addressAt(world.layout, site, subnet, 1))!
   const qtype = family === 'ipv4' ? Rtype.A : Rtype.AAAA
@@ -73,7 +73,7 @@ export function askWithTtl(
 }
 
 /** Formats an answer for the report of a broken promise. */
-export function formatAnswer({ rcode, addresses }: Answer): string {
+export function formatAnswer({ rcode, addresses }: ClientAnswer): string {
   return addresses.length > 0 ? addresses.join(' ') : rcode === 'NOERROR' ? 'NODATA' : rcode
 }
 
@@ -120,7 +120,7 @@ export async function call<Body>(
   world: World,
   server: ServerMachine,
   request: Request,
-  from: Member = OUTSIDE,
+  from: NetworkMember = OUTSIDE,
 ): Promise<Response<Body> | undefined> {
   const response = await send(
     world,
@@ -140,7 +140,7 @@ export async function exchange(
   world: World,
   server: ServerMachine,
   packet: Uint8Array,
-  from: Member = OUTSIDE,
+  from: NetworkMember = OUTSIDE,
 ): Promise<Message | undefined> {
   const source = readAddress(addressAt(world.layout, from.site, 255, 1))!
   const response = await send(world, server, from, async () => server.dns?.respond(packet, source))
@@ -153,7 +153,7 @@ export const CALL_MS = 5000
 function send<T>(
   { timeline, network }: World,
   server: ServerMachine,
-  from: Member,
+  from: NetworkMember,
   handle: () => Promise<T>,
   waitMs: number = CALL_MS,
 ): Promise<T | undefined> {

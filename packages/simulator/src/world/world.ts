@@ -2,16 +2,16 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { type Logger, pino } from 'pino'
-import { Coverage } from '../coverage.ts'
-import type { Draw } from '../draw.ts'
+import { PromiseCoverage } from '../coverage.ts'
 import { AgentMachine } from '../host/agent-machine.ts'
 import type { Backup } from '../host/disk.ts'
-import { type Machine, STATE_DIR } from '../host/machine.ts'
+import { type SimulatedMachine, STATE_DIR } from '../host/machine.ts'
 import type { SimulatedProcess } from '../host/process.ts'
 import { ServerMachine } from '../host/server-machine.ts'
 import { SimulatedStore } from '../host/store.ts'
 import { Timeline } from '../host/timeline.ts'
-import type { Layout, Member } from '../layout.ts'
+import type { FleetLayout, NetworkMember } from '../layout.ts'
+import type { RandomStream } from '../random-stream.ts'
 import type { Line, Ruling } from '../ruling.ts'
 import { filesOf, type Settings } from './configuration.ts'
 import type { Fault, FaultKind } from './faults.ts'
@@ -28,14 +28,14 @@ export interface Breach {
 
 /** All machines of a layout, and what faults do to them. */
 export class World {
-  readonly layout: Layout
-  readonly draw: Draw
+  readonly layout: FleetLayout
+  readonly draw: RandomStream
   readonly timeline: Timeline = new Timeline()
   readonly network: Network
   readonly outside: Outside = new Outside(this.timeline)
   readonly servers: readonly ServerMachine[]
   /** The servers, then the agents. */
-  readonly machines: readonly Machine[]
+  readonly machines: readonly SimulatedMachine[]
   readonly stores: readonly SimulatedStore[]
   /** When a server last logged that an endpoint is up, by its id. */
   readonly calledUpAt: Map<string, number> = new Map()
@@ -52,14 +52,14 @@ export class World {
   readonly #folder = mkdtempSync(join(tmpdir(), 'windrose-simulator-'))
   readonly #backups = new Map<string, Backup>()
   readonly #dumps = new Map<string, () => void>()
-  readonly #off = new Set<Machine>()
-  readonly #coverage: Coverage
+  readonly #off = new Set<SimulatedMachine>()
+  readonly #coverage: PromiseCoverage
 
   constructor(
-    layout: Layout,
-    draw: Draw,
+    layout: FleetLayout,
+    draw: RandomStream,
     trace?: (at: number, text: string) => void,
-    coverage: Coverage = new Coverage(),
+    coverage: PromiseCoverage = new PromiseCoverage(),
   ) {
     this.#coverage = coverage
     this.layout = layout
@@ -72,16 +72,16 @@ export class World {
   }
 
   server(name: string): ServerMachine {
-    return this.servers.find((one) => one.name === name)!
+    return this.servers.find((server) => server.name === name)!
   }
 
   /** The folder with the configuration of a machine. */
-  folderOf({ name }: Member): string {
+  folderOf({ name }: NetworkMember): string {
     return join(this.#folder, name)
   }
 
   /** Writes the configuration of some machines. They read it at their next start or reload. */
-  configure(settings: Settings, machines: readonly Machine[] = this.machines): void {
+  configure(settings: Settings, machines: readonly SimulatedMachine[] = this.machines): void {
     for (const { member, files } of machines) {
       mkdirSync(this.folderOf(member), { recursive: true })
       for (const [name, text] of Object.entries(filesOf(member, this.layout, settings))) {
@@ -101,7 +101,8 @@ export class World {
   begin(fault: Fault): () => void {
     const { kind, at } = fault
     const end = this.network.add(fault)
-    const isHit = ({ member }: { member: Member }): boolean => (kind === 'burn' ? member.site : member.name) === at
+    const isHit = ({ member }: { member: NetworkMember }): boolean =>
+      (kind === 'burn' ? member.site : member.name) === at
     const machines = this.machines.filter(isHit)
     const stores = this.stores.filter(isHit)
     for (const machine of SWITCH_OFF.includes(kind) ? machines : []) {
@@ -130,7 +131,7 @@ export class World {
   }
 
   /** Whether a fault keeps a machine from running. */
-  isOff({ name, site }: Member): boolean {
+  isOff({ name, site }: NetworkMember): boolean {
     return SWITCH_OFF.some((kind) => this.network.has(kind, kind === 'burn' ? site : name))
   }
 
@@ -182,7 +183,7 @@ export class World {
     }
   }
 
-  #killSoon({ process }: Machine): void {
+  #killSoon({ process }: SimulatedMachine): void {
     process?.kill(process.chance.between(0, KILL_STEPS))
     this.timeline.after(KILL_MS, () => process?.kill())
   }

@@ -4,7 +4,7 @@ import type { Snapshot } from '@windrose/nameserver'
 import type { ZoneSet } from '@windrose/zone'
 import type { CompiledEndpoint } from '../compiled-endpoint.ts'
 import { confineAlias } from '../team-networks.ts'
-import { addressesFor } from './alias-names.ts'
+import { aliasAddressesFor } from './alias-names.ts'
 import { type ExpandedAlias, expandAlias } from './expand-alias.ts'
 import {
   type AliasHealth,
@@ -33,7 +33,9 @@ export class AliasEndpoints {
     this.#former = before === undefined ? NO_FORMER_ADDRESSES : before.#former
     this.configuration = configuration
     this.#aliases = configuration.endpoints.filter(({ endpoint }) => endpoint.isAlias === true)
-    this.#probes = new Map(this.#aliases.length === 0 ? [] : configuration.probeTargets.map((one) => [one.id, one]))
+    this.#probes = new Map(
+      this.#aliases.length === 0 ? [] : configuration.probeTargets.map((target) => [target.id, target]),
+    )
   }
 
   /** Whether a former address is still served. Then `expand` must be called again. */
@@ -55,7 +57,7 @@ export class AliasEndpoints {
       const end = traceAlias(zones, configured.endpoint.target)
       if (end.kind === 'steered') return []
       if (end.kind === 'static') return [{ configured, addresses: end.addresses }]
-      const known = addressesFor(resolved, end.name, this.configuration.sites[configured.site]?.clientSubnet)
+      const known = aliasAddressesFor(resolved, end.name, this.configuration.sites[configured.site]?.clientSubnet)
       return [{ configured, addresses: known && { ...known, ttl: Math.min(known.ttl, end.ttl) } }]
     })
     const outsides = new Map<CompiledEndpoint, readonly string[]>()
@@ -105,7 +107,9 @@ export class AliasEndpoints {
   /** Aliases without an address are left out if their service has other endpoints. If not, the answer shows what is wrong. */
   #findUnusable(empty: ReadonlySet<CompiledEndpoint>): ReadonlySet<CompiledEndpoint> {
     if (empty.size === 0) return empty
-    const usable = this.configuration.endpoints.filter((one) => one.endpoint.weight > 0 && !empty.has(one))
+    const usable = this.configuration.endpoints.filter(
+      (configured) => configured.endpoint.weight > 0 && !empty.has(configured),
+    )
     const services = new Set(usable.map(({ service }) => service))
     return new Set(empty.values().filter(({ service }) => services.has(service)))
   }

@@ -29,7 +29,7 @@ export function aliasNames({ endpoints, services, sites }: Aliased, zones: ZoneS
 }
 
 /** The addresses of a name for the clients of a site. Until there are some for its subnet, they get the same as all clients. */
-export function addressesFor(
+export function aliasAddressesFor(
   resolved: Snapshot['aliases'],
   name: Name,
   subnet: Prefix | undefined,
@@ -51,7 +51,7 @@ export function aliasesByPool(
     const subnet = sites[site]?.clientSubnet
     if (endpoint.isAlias !== true || subnet === undefined) continue
     for (const name of outsideNames(zones, services, endpoint.target)) {
-      const addresses = addressesFor(resolved, name, subnet)
+      const addresses = aliasAddressesFor(resolved, name, subnet)
       if (addresses !== undefined) aliases.set(poolAliasKey(cells[endpoint.index]!, nameKey(name)), addresses)
     }
   }

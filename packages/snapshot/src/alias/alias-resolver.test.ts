@@ -1,5 +1,5 @@
 import { queryMessage, Rclass, Rtype, readName } from '@windrose/dns'
-import type { Ask } from '@windrose/dns-client'
+import type { ServerQuery } from '@windrose/dns-client'
 import { readAddress } from '@windrose/ip'
 import { TestClock } from '../../../system/src/testing/test-clock.ts'
 import { AliasResolver } from './alias-resolver.ts'
@@ -13,7 +13,7 @@ let askedAt: number[]
 let resolver: AliasResolver
 let changes: number
 
-async function ask({ qname, qtype }: Ask) {
+async function ask({ qname, qtype }: ServerQuery) {
   if (qtype === Rtype.A) askedAt.push(clock.monotonicMs())
   const answer = answers[qtype === Rtype.A ? 'A' : 'AAAA']
   const response = { ...queryMessage({ id: 0, qname, qtype }), qr: true }

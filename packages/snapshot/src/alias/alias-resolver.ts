@@ -171,8 +171,8 @@ async function lookUp(
 
 /** The remaining TTL differs in each answer, so only the addresses are compared. */
 function isSame(a: AliasAddresses | undefined, b: AliasAddresses | undefined): boolean {
-  const text = (one: AliasAddresses | undefined): string =>
-    JSON.stringify([one?.ipv4.map(String), one?.ipv6.map(String)])
+  const text = (addresses: AliasAddresses | undefined): string =>
+    JSON.stringify([addresses?.ipv4.map(String), addresses?.ipv6.map(String)])
   return text(a) === text(b)
 }
 

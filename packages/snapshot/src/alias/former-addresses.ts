@@ -45,7 +45,7 @@ export function keepFormerAddresses(
   { index, rows, now }: AliasHealth,
 ): FormerAddresses & { readonly found: readonly FoundAlias[] } {
   const cellOf = (id: string): EndpointHealth => (rows.has(id) ? healthOf(index.table.health, rows.get(id)!) : UNKNOWN)
-  const present = new Set(found.flatMap((one) => [...idsOf(one, 'ipv4'), ...idsOf(one, 'ipv6')]))
+  const present = new Set(found.flatMap((alias) => [...idsOf(alias, 'ipv4'), ...idsOf(alias, 'ipv6')]))
   const pools = new PoolNeeds(
     index,
     ({ endpoint: { id, isAlias, addressOf } }) => isAlias === true || (addressOf !== undefined && !present.has(id)),
@@ -69,12 +69,12 @@ export function keepFormerAddresses(
     return true
   }
 
-  const completed = found.map((one): FoundAlias => {
-    const { configured, addresses } = one
-    if (addresses === undefined || configured.targets.length === 0) return one
+  const completed = found.map((alias): FoundAlias => {
+    const { configured, addresses } = alias
+    if (addresses === undefined || configured.targets.length === 0) return alias
     const aliasId = configured.endpoint.id
     const withFormer = (family: Family): readonly Uint8Array[] => {
-      const results = idsOf(one, family).map((id) => presentResult(cellOf(id)))
+      const results = idsOf(alias, family).map((id) => presentResult(cellOf(id)))
       const awaitsSuccessor = results.includes(Verdict.unknown) && !results.includes(Verdict.up)
       const former = (served.get(aliasId) ?? []).filter(
         ({ endpoint: { id, kind } }) =>

@@ -53,7 +53,7 @@ export function findChainRisks(before: Signed, after: Signed): readonly ChainRis
     const isKept = (key: EntryKey): boolean =>
       is.keys.some(({ dnskey, until }) => isSame(dnskey, key.dnskey) && until >= key.until)
     if (!was.keys.every(isKept)) return found('keys')
-    const losesDs = was.ds?.some((one) => is.ds?.every((other) => !isSame(one, other))) === true
+    const losesDs = was.ds?.some((record) => is.ds?.every((other) => !isSame(record, other))) === true
     return losesDs ? found('ds') : []
   })
 }
@@ -70,6 +70,6 @@ export function ownDs(zones: ZoneSet, apex: Name): readonly Uint8Array[] | undef
   return records.flatMap(({ rtype, rdata }) => (rtype === Rtype.DS ? [rdata] : []))
 }
 
-function isSame(one: Uint8Array, other: Uint8Array): boolean {
-  return Buffer.compare(one, other) === 0
+function isSame(a: Uint8Array, b: Uint8Array): boolean {
+  return Buffer.compare(a, b) === 0
 }

@@ -57,10 +57,10 @@ function ask(compiled, name, type) {
 }
 
 /** Whether the image and the bodies of the large zone are the very same. */
-function kept(one, other) {
+function kept(first, other) {
   return [
-    one.zones.images.buffers[0] === other.zones.images.buffers[0],
-    one.bodies.buffers[0] === other.bodies.buffers[0],
+    first.zones.images.buffers[0] === other.zones.images.buffers[0],
+    first.bodies.buffers[0] === other.bodies.buffers[0],
   ]
 }
 

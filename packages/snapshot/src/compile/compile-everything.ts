@@ -1,6 +1,6 @@
 import {
   buildKey,
-  type Changer,
+  type ChangeAuthor,
   type ConfiguredZone,
   heldGuarantees,
   readConfiguration,
@@ -9,7 +9,7 @@ import {
 import { formatName, nameKey } from '@windrose/dns'
 import { loadChains } from '@windrose/dnssec'
 import { createTable } from '@windrose/fleet'
-import { problemsOf, proveChange } from '@windrose/guarantees'
+import { proofProblems, proveChange } from '@windrose/guarantees'
 import { composeBodies } from '@windrose/nameserver'
 import type { Machine } from '@windrose/system'
 import type { Problem } from '@windrose/text'
@@ -87,7 +87,7 @@ export async function compileEverything(
   if ('refusal' in geography) return geography
   const doubts =
     known.holdsGuarantees === true
-      ? problemsOf(
+      ? proofProblems(
           proveChange(known.inForce, {
             configuration: { ...configuration, guarantees: heldGuarantees(configuration, changerOf(known)) },
             maps: geography.maps,
@@ -126,7 +126,7 @@ export async function compileEverything(
   return 'flaw' in proof ? { refusal: proof.flaw, problems: [] } : { ...compiled, kept: { ...compiled.kept, ...proof } }
 }
 
-function changerOf({ isSent, team, teams, isRollback = false }: Omit<ConfigurationFiles, 'file'>): Changer {
+function changerOf({ isSent, team, teams, isRollback = false }: Omit<ConfigurationFiles, 'file'>): ChangeAuthor {
   if (team !== undefined) return { team, isRollback }
   return isSent === true || teams !== undefined ? 'platform' : 'server'
 }

@@ -18,7 +18,7 @@ import type { CompileRefusal, DatabaseSummary, Geography } from './compiled.ts'
 import { type MapFolder, readSavedMaps, type SavedMaps } from './saved-map.ts'
 
 /** Opened databases, and the locations of clients in them. */
-export interface Places {
+export interface LocatedDatabases {
   readonly databases: readonly Database[]
   readonly map: PlaceMap
 }
@@ -32,7 +32,7 @@ type Geo = Pick<Configuration['geo'], 'databases' | 'mapSpecs'>
 export class Geographies {
   readonly #machine: Machine
   readonly #nowMs: number
-  readonly #places: Map<string, Places | CompileRefusal> = new Map()
+  readonly #places: Map<string, LocatedDatabases | CompileRefusal> = new Map()
   /** By the `key` of a geography, and by the paths of its databases: a file that has just changed gives no key. */
   readonly #known: Map<string, SavedMaps> = new Map()
 
@@ -44,7 +44,7 @@ export class Geographies {
   /** Adds maps that were compiled elsewhere. */
   know(geography: Geography): void {
     const files = geography.databases.map(({ file }) => file)
-    this.#known.set(keyOf(files, buildKey(geography.specs.toSorted())), geography)
+    this.#known.set(geographyKey(files, buildKey(geography.specs.toSorted())), geography)
     if (geography.key !== undefined) this.#known.set(geography.key, geography)
   }
 
@@ -63,7 +63,7 @@ export class Geographies {
     const all = buildKey(specs.toSorted())
     const stamps = databases.map((path) => stampOfDatabase(this.#machine.disk, path))
     const key = stamps.includes(undefined) ? undefined : buildKey([stamps, all])
-    let known = this.#known.get(keyOf(databases, all))
+    let known = this.#known.get(geographyKey(databases, all))
     if (key !== undefined) known ??= before?.key === key ? before : this.#known.get(key)
     if (key !== undefined && known === undefined && folder !== undefined) {
       known = readSavedMaps(this.#machine.disk, folder, key)
@@ -71,7 +71,7 @@ export class Geographies {
     }
     const found = known ?? this.#compile(geo, specs)
     if ('refusal' in found) return found
-    this.#known.set(keyOf(databases, all), found)
+    this.#known.set(geographyKey(databases, all), found)
     const bySpec = new Map(found.specs.map((spec, i) => [spec, found.maps[i]!]))
     const summaries = found.databases.map((summary, i) => ({ ...summary, file: databases[i]! }))
     return { maps: specs.map((spec) => bySpec.get(spec)!), specs, databases: summaries, key, ...made }
@@ -86,9 +86,9 @@ export class Geographies {
   }
 
   /** Locations are distinguished by area only if a policy uses areas. */
-  places(files: readonly string[], mapSpecs: Configuration['geo']['mapSpecs'] = []): Places | CompileRefusal {
+  places(files: readonly string[], mapSpecs: Configuration['geo']['mapSpecs'] = []): LocatedDatabases | CompileRefusal {
     const learnt = mapSpecs.find((spec) => spec.learnt !== undefined)?.learnt
-    const key = keyOf(files, `${[...new Set(areasOf(mapSpecs).map(matcherKey))].sort()} ${learnt?.hash}`)
+    const key = geographyKey(files, `${[...new Set(areasOf(mapSpecs).map(matcherKey))].sort()} ${learnt?.hash}`)
     const places = this.#places.getOrInsertComputed(key, () => openPlaces(files, mapSpecs))
     return places
   }
@@ -104,7 +104,7 @@ function stampOfDatabase(disk: Disk, path: string): string | undefined {
   }
 }
 
-function keyOf(files: readonly string[], spec = ''): string {
+function geographyKey(files: readonly string[], spec = ''): string {
   return [...files, spec].join('\0')
 }
 
@@ -112,7 +112,10 @@ function areasOf(mapSpecs: Configuration['geo']['mapSpecs']): readonly AreaMatch
   return mapSpecs.flatMap(({ areas = [] }) => areas.flat().map(({ of }) => of))
 }
 
-function openPlaces(files: readonly string[], mapSpecs: Configuration['geo']['mapSpecs']): Places | CompileRefusal {
+function openPlaces(
+  files: readonly string[],
+  mapSpecs: Configuration['geo']['mapSpecs'],
+): LocatedDatabases | CompileRefusal {
   const databases: Database[] = []
   for (const path of files) {
     const opened = openDatabase(path)

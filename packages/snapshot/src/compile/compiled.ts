@@ -31,7 +31,7 @@ export interface Compiled {
   readonly geography: Geography
   /** The contents of the files that this was compiled from. */
   readonly contents: FileContents
-  readonly kept: Kept
+  readonly kept: KeptCompilation
   readonly warnings: readonly Problem[]
   /** Only at the start of a server with a saved revision: the hash of its own file, and why the revision is not served, if so. */
   readonly start?: { readonly ownRevision: string; readonly refused?: CompileRefusal }
@@ -57,7 +57,7 @@ export interface CompiledZones
 }
 
 /** What a compilation leaves for the next one, which then takes no time for files and zones that are unchanged. */
-export interface Kept {
+export interface KeptCompilation {
   readonly files: KnownFiles
   readonly builds: KeptBuilds
   /** The zones and services that have passed their test queries: see `proveSnapshot`. */
@@ -141,13 +141,13 @@ export interface ConfigurationFiles {
   readonly serials?: ZoneSerials | undefined
   /** DNSSEC keys that are used in place of their folders: see `withServedKeys`. */
   readonly zoneKeys?: KnownKeys | undefined
-  readonly heldKeys?: Kept['heldKeys']
+  readonly heldKeys?: KeptCompilation['heldKeys']
   /** The server starts with it. Keys that the last seen DS records name then go on signing. */
   readonly isStart?: boolean
   /** Only at the start of a server: the client maps that this build has saved in the state directory are used again. */
   readonly mapBuild?: string | undefined
   /** From the last compilation. */
-  readonly before?: Kept & { readonly geography?: Geography }
+  readonly before?: KeptCompilation & { readonly geography?: Geography }
 }
 
 /** The hashes of the fleet settings in a server's own files. */

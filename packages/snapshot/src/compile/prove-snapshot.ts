@@ -35,7 +35,7 @@ export function proveSnapshot(
   exchange.takeTransport(true)
   const ask = (qname: Name, qtype: number): string | undefined => flawOf(exchange, runtime, qname, qtype)
   const passed = new Set(before.split('\n'))
-  const services = snapshot.services.map((one) => buildKey([one, snapshot.maps[one.clientMap]?.key]))
+  const services = snapshot.services.map((service) => buildKey([service, snapshot.maps[service.clientMap]?.key]))
   const settings = buildKey(snapshot.settings)
   for (const { apex, steered, key } of zones) {
     const isKnown = passed.has(settings) && passed.has(key)

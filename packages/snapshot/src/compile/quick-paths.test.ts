@@ -5,9 +5,9 @@ import { join, relative } from 'node:path'
 import { copyRecords } from '@windrose/answering'
 import { editHashOf, readConfiguration } from '@windrose/config'
 import { formatName, formatRr, readName } from '@windrose/dns'
-import { ALGORITHMS, makeZoneKey, printZoneKey } from '@windrose/dnssec'
+import { ALGORITHMS, makeZoneKey, toKeyFileTexts } from '@windrose/dnssec'
 import { realMachine } from '@windrose/system'
-import { Blocks } from '@windrose/zone'
+import { BlockViews } from '@windrose/zone'
 import fc from 'fast-check'
 import { copyZone } from '../copy/copy-zones.ts'
 import { exportZone } from '../copy/export-zone.ts'
@@ -69,7 +69,8 @@ function write(state) {
 
 function describeCompiled({ configuration, zones, bodies, copies, warnings }) {
   const format = ({ words, octets }) => `${words} ${octets}`
-  const formatAll = (list) => Array.from({ length: new Blocks(list).count }, (_, i) => format(new Blocks(list).at(i)))
+  const formatAll = (list) =>
+    Array.from({ length: new BlockViews(list).count }, (_, i) => format(new BlockViews(list).at(i)))
   const copied = copies.map(({ image, hash, serial }) => [format(image), hash, serial])
   return [configuration, formatAll(zones.images), formatAll(bodies), copied, warnings]
 }
@@ -133,7 +134,7 @@ test('the hashes of the own files follow a new key in the folder of a signed zon
   const revisions = []
   for (let [i, known] = [0]; i < 2; i++) {
     const key = makeZoneKey(readName('a.example.'), ALGORITHMS.ed25519, {})
-    const { publicText, privateText } = printZoneKey(key)
+    const { publicText, privateText } = toKeyFileTexts(key)
     writeFileSync(join(folder, `keys/${i}.key`), publicText)
     writeFileSync(join(folder, `keys/${i}.private`), privateText, { mode: 0o600 })
     known = await hashOwnFiles({ file }, known)
@@ -148,13 +149,13 @@ test('an exported zone has the records that it has when all zones are compiled',
     fc.property(fc.record(parts), async (state) => {
       const file = write(state)
       const { configuration, zones } = await readConfiguration(file)
-      for (const one of zones) {
-        const copy = copyZone(one, configuration.services, {}, NOW_MS / 1000)
+      for (const zone of zones) {
+        const copy = copyZone(zone, configuration.services, {}, NOW_MS / 1000)
         const expected = [...copyRecords(copy, undefined, NOW_MS / 1000)]
           .flat()
           .map((record) => `${formatRr(record)}\n`)
         let text = ''
-        for await (const lines of exportZone(machine, file, formatName(one.apex), undefined, () => {})) text += lines
+        for await (const lines of exportZone(machine, file, formatName(zone.apex), undefined, () => {})) text += lines
         assert.strictEqual(text, expected.join(''))
       }
     }),
@@ -163,8 +164,8 @@ test('an exported zone has the records that it has when all zones are compiled',
 })
 
 test('the export of a zone does not read the files of other zones', async () => {
-  const one = { lines: [], isListed: true }
-  write({ 0: one, 1: { ...one, lines: ['not a record'] }, 2: one, services: ['web'], number: 1 })
+  const single = { lines: [], isListed: true }
+  write({ 0: single, 1: { ...single, lines: ['not a record'] }, 2: single, services: ['web'], number: 1 })
   const { value } = await exportZone(machine, FILE, 'a.example', undefined, () => {}).next()
   expect(value).toMatch(/^a\.example\. .* SOA /)
 })

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto'
 import { join } from 'node:path'
-import type { Disk, Draft } from '@windrose/system'
+import type { Disk, FileDraft } from '@windrose/system'
 import type { Geography } from './compiled.ts'
 
 /*
@@ -54,7 +54,7 @@ export function composeSavedMaps(
   { maps, specs, databases }: SavedMaps,
   build: string,
   key: string,
-): { readonly octets: number; readonly write: (draft: Draft) => Promise<void> } {
+): { readonly octets: number; readonly write: (draft: FileDraft) => Promise<void> } {
   const arrays = [maps[0]!.world, maps[0]!.surroundings, ...maps.map(({ classOf }) => classOf)]
   const head: Head = {
     maps: maps.map(({ key, classes }) => ({ key, classes })),
@@ -65,7 +65,7 @@ export function composeSavedMaps(
   const parts = [Buffer.from(`${JSON.stringify(head)}\n`), ...arrays].map(
     ({ buffer, byteOffset, byteLength }) => new Uint8Array(buffer, byteOffset, byteLength),
   )
-  const write = async (draft: Draft): Promise<void> => {
+  const write = async (draft: FileDraft): Promise<void> => {
     const hash = beginHash(build, key)
     for (const part of parts) {
       for (let at = 0; at < part.length; at += PIECE_OCTETS) {

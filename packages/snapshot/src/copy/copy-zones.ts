@@ -5,7 +5,7 @@ import type { Disk } from '@windrose/system'
 import type { Problem } from '@windrose/text'
 import { BuildCache, withSerial, type ZoneImage, zoneRecords } from '@windrose/zone'
 import { freezeZone, frozenRecords } from './freeze-zone.ts'
-import { type RunTimeRecords, textOf, type UsedRecords, usualEndpoints } from './run-time-records.ts'
+import { type RunTimeRecords, rdataText, type UsedRecords, usualEndpoints } from './run-time-records.ts'
 import { hashCopy, type NumberedContent, nextDay, readSerials, serialFor, type ZoneSerials } from './zone-serials.ts'
 
 /** A zone as its secondaries get it, with the secondaries, the hash of its content and its serial. */
@@ -95,7 +95,7 @@ export function copyZone(
   const apex = formatName(zone.apex).toLowerCase()
   const used = new Map<string, string>()
   const added = frozenRecords(zone, services, (key) => {
-    used.set(key, textOf(runTime.get(key)))
+    used.set(key, rdataText(runTime.get(key)))
     return runTime.get(key) ?? []
   })
   const key = `copy ${buildKey([zone.key, added.map(formatRr), zone.isSigned && nextDay(now)])}`

@@ -61,7 +61,7 @@ function recordsOf(owner: Name, service: Service, mayBeCname: boolean, runTime: 
   if (written.length === 0 && heaviest !== undefined && mayBeCname) {
     return [{ ...record, rtype: Rtype.CNAME, rdata: heaviest.target }]
   }
-  const addresses = new Map([...written, ...runTime(addressesKey(service))].map((one) => [`${one}`, one]))
+  const addresses = new Map([...written, ...runTime(addressesKey(service))].map((rdata) => [`${rdata}`, rdata]))
   return addresses
     .values()
     .map((rdata) => ({

@@ -38,7 +38,9 @@ export function leavingZone(
   const services = configuration.services.map(withoutStandbys)
   const isOwnNs = ({ owner, rtype }: Rr): boolean => rtype === Rtype.NS && equalNames(owner, apex)
   const written = [...zoneRecords(zone)]
-  const fixed = written.filter((one) => !isOwnNs(one) && !isMadeBySigner(one.rtype) && !LEFT_OUT.includes(one.rtype))
+  const fixed = written.filter(
+    (record) => !isOwnNs(record) && !isMadeBySigner(record.rtype) && !LEFT_OUT.includes(record.rtype),
+  )
   const steered = zone.steered.filter((name) => !isChallenge(name))
   const frozen = frozenRecords({ ...zone, steered }, services)
   const answers = Map.groupBy(frozen, ({ owner }) => nameKey(owner))
@@ -68,7 +70,7 @@ export function leavingZone(
       `the TTL is now ${TTL_MIN} seconds`,
     ),
     ...list(
-      formerServers.filter((name) => isWithin(name, apex) && !nameServers.some((one) => equalNames(one, name))),
+      formerServers.filter((name) => isWithin(name, apex) && !nameServers.some((server) => equalNames(server, name))),
       'delete the addresses of these former name servers when you have switched them off',
     ),
     ...(zone.steered.some(isChallenge) ? [CERTIFICATES] : []),

@@ -44,12 +44,12 @@ export function usualEndpoints({ pools }: Service): readonly Endpoint[] {
 }
 
 /** Whether a copy would be different with these records. */
-export function isOutdated({ used }: { readonly used: UsedRecords }, records: RunTimeRecords): boolean {
-  return used.entries().some(([key, text]) => textOf(records.get(key)) !== text)
+export function isCopyOutdated({ used }: { readonly used: UsedRecords }, records: RunTimeRecords): boolean {
+  return used.entries().some(([key, text]) => rdataText(records.get(key)) !== text)
 }
 
 /** A text that is equal for equal sets of rdata. */
-export function textOf(rdatas: readonly Uint8Array[] = []): string {
+export function rdataText(rdatas: readonly Uint8Array[] = []): string {
   return rdatas.map(String).sort().join(' ')
 }
 

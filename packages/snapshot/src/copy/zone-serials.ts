@@ -80,15 +80,17 @@ export function readSerials(disk: Disk, stateDir: string, now: number): ZoneSeri
   const zones = Object.entries((saved ?? {}) as Record<string, { own?: unknown; others?: unknown } | null>)
   return Object.fromEntries(
     zones.flatMap(([apex, zone]) => {
-      const [own] = readContents(zone, 'own', now)
-      const others = Array.isArray(zone?.others) ? zone.others.flatMap((one) => readContents({ one }, 'one', now)) : []
+      const [own] = readNumberedContents(zone, 'own', now)
+      const others = Array.isArray(zone?.others)
+        ? zone.others.flatMap((content) => readNumberedContents({ one: content }, 'one', now))
+        : []
       return own === undefined ? [] : [[apex, { own, others }]]
     }),
   )
 }
 
 /** Reads the entry under `key`, which another process or version may have written. Empty if it is invalid. */
-export function readContents(body: unknown, key: string, now: number): readonly NumberedContent[] {
+export function readNumberedContents(body: unknown, key: string, now: number): readonly NumberedContent[] {
   const { hash, serial } = ((body as Record<string, unknown> | null | undefined)?.[key] ??
     {}) as Partial<NumberedContent>
   const isGood = typeof hash === 'string' && Number.isInteger(serial) && isPlausibleSerial(serial!, now)

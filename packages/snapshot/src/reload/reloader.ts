@@ -10,7 +10,7 @@ import {
 } from '@windrose/config'
 import type { Problem } from '@windrose/text'
 import type { Compiled, CompileRefusal } from '../compile/compiled.ts'
-import type { FileSource, Inputs, Prepared } from '../file-source.ts'
+import type { CompileInputs, FileSource, PreparedConfiguration } from '../file-source.ts'
 import type { LoadContext } from './compile-queue.ts'
 import type { PendingZoneCompiler } from './pending-zone-compiler.ts'
 import { logProblems, type ReloadOutcome, type ReloadTrigger } from './reload-outcome.ts'
@@ -32,7 +32,7 @@ export interface FinishedReload {
 }
 
 interface ApplyOptions
-  extends Pick<Inputs, 'isSent' | 'team' | 'isRollback' | 'signal'>,
+  extends Pick<CompileInputs, 'isSent' | 'team' | 'isRollback' | 'signal'>,
     Pick<FinishedReload, 'reason' | 'ofTeam' | 'rollout'> {
   /** The revision was in force before, or is on other servers: no edit of the own file refuses it, and no guarantee without `isRollback`. It goes before other compilations. */
   readonly isWayBack?: boolean
@@ -61,7 +61,7 @@ export class Reloader {
   #earlier: FileContents | undefined
   #guard: ReloadGuard | undefined
   /** What was tried, and on what, by the revision in its contents. So the first server of a rollout compiles only once. */
-  readonly #tried = new WeakMap<RevisionFiles, { readonly prepared: Prepared; readonly on: Compiled }>()
+  readonly #tried = new WeakMap<RevisionFiles, { readonly prepared: PreparedConfiguration; readonly on: Compiled }>()
 
   /** `file` is the path of `windrose.yaml`. */
   constructor(context: LoadContext, file: string, pendingZones: PendingZoneCompiler) {
@@ -187,10 +187,10 @@ export class Reloader {
   async #prepare(
     revision: RevisionFiles | undefined,
     { isWayBack = false, ...options }: ApplyOptions,
-  ): Promise<Prepared | CompileRefusal> {
+  ): Promise<PreparedConfiguration | CompileRefusal> {
     const { files } = this.#context
     const skipsGuarantees = isWayBack && !options.isRollback
-    const prepareWith = (kept: FileContents = new Map()): Promise<Prepared | CompileRefusal> =>
+    const prepareWith = (kept: FileContents = new Map()): Promise<PreparedConfiguration | CompileRefusal> =>
       files.prepare({ ...this.#inputs(kept, revision), ...options, skipsGuarantees, keepsKeys: true })
     if (!isWayBack || revision === undefined) return prepareWith()
     const first = await prepareWith(files.current.contents)
@@ -202,7 +202,7 @@ export class Reloader {
     return first
   }
 
-  get #ownInputs(): Inputs {
+  get #ownInputs(): CompileInputs {
     return { ...this.#inputs([]), skipsGuarantees: true, toleratesMistakes: this.applied !== undefined }
   }
 
@@ -213,7 +213,7 @@ export class Reloader {
   }
 
   /** The files on the disk, except those `kept`, and the pending zones that are not there yet. */
-  #inputs(kept: Iterable<[string, Uint8Array]>, revision?: RevisionFiles): Inputs {
+  #inputs(kept: Iterable<[string, Uint8Array]>, revision?: RevisionFiles): CompileInputs {
     return { file: this.#file, contents: new Map([...kept, ...this.#pendingZones.unsaved]), revision }
   }
 
@@ -227,7 +227,7 @@ export class Reloader {
   }
 
   /** Refuses a `steer_file` that has lost all its names, as after a failed export. Stored revisions are not held to this. */
-  #findEmptied({ compiled }: Prepared): CompileRefusal | undefined {
+  #findEmptied({ compiled }: PreparedConfiguration): CompileRefusal | undefined {
     const { steerFiles } = this.#context.files.current.configuration
     const filled = new Set(steerFiles.filter(({ isEmpty }) => !isEmpty).map(({ zone }) => zone))
     const emptied = compiled.configuration.steerFiles.find(({ zone, isEmpty }) => isEmpty && filled.has(zone))
@@ -239,7 +239,10 @@ export class Reloader {
   }
 
   /** Refuses a reload if a revision would hide what somebody has edited, or if the next start would fail. */
-  async #unlessHidden(prepared: Prepared, trigger: ReloadTrigger): Promise<Prepared | CompileRefusal> {
+  async #unlessHidden(
+    prepared: PreparedConfiguration,
+    trigger: ReloadTrigger,
+  ): Promise<PreparedConfiguration | CompileRefusal> {
     const { contents, configuration: served } = prepared.compiled
     if ((trigger !== 'SIGHUP' && trigger !== 'api') || revisionIn(contents, this.#file) === undefined) return prepared
     const own = await this.#context.files.prepare(this.#ownInputs)
@@ -257,7 +260,7 @@ export class Reloader {
     return { refusal, problems: [{ severity: 'error', position, message: refusal, hint }] }
   }
 
-  async #judge(prepared: Prepared): Promise<Prepared | CompileRefusal> {
+  async #judge(prepared: PreparedConfiguration): Promise<PreparedConfiguration | CompileRefusal> {
     const { compiled } = prepared
     const problems = (await this.#guard?.(compiled)) ?? []
     const error = problems.find(({ severity }) => severity === 'error')
@@ -266,7 +269,7 @@ export class Reloader {
     return { ...prepared, compiled: { ...compiled, warnings: [...compiled.warnings, ...problems] } }
   }
 
-  #serve(prepared: Prepared, trigger: ReloadTrigger): ReloadOutcome {
+  #serve(prepared: PreparedConfiguration, trigger: ReloadTrigger): ReloadOutcome {
     const { files, status, log } = this.#context
     const earlier = files.current.configuration
     const before = earlier.revision

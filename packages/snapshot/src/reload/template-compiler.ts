@@ -4,7 +4,7 @@ import type { AddedEndpoint } from '../added-endpoint.ts'
 import type { LoadContext } from './compile-queue.ts'
 
 /** The services and host names that have endpoints from sources. */
-export function namesOf(added: readonly AddedEndpoint[]): readonly string[] {
+export function listedServiceNames(added: readonly AddedEndpoint[]): readonly string[] {
   const names = new Set<string>()
   for (const { service } of added) names.add(service)
   return [...names]
@@ -48,7 +48,7 @@ export class TemplateCompiler {
 
   #isOutdated(): boolean {
     const { configuration } = this.#context.files.current
-    const wanted = chooseHosts(configuration, namesOf(this.#endpoints.current))
+    const wanted = chooseHosts(configuration, listedServiceNames(this.#endpoints.current))
     const { hosts } = configuration
     const isSame = wanted.length === hosts.length && wanted.every((host, i) => host === hosts[i])
     if (isSame) this.failure = undefined

@@ -1,5 +1,5 @@
 import type { Cancel, Clock, Source } from '@windrose/system'
-import { isOutdated } from '../copy/run-time-records.ts'
+import { isCopyOutdated } from '../copy/run-time-records.ts'
 import type { Served } from '../served.ts'
 import type { LoadContext } from './compile-queue.ts'
 import { logProblems } from './reload-outcome.ts'
@@ -63,7 +63,7 @@ export function followCopies(
   let hasChanged = false
 
   function poll(): void {
-    if (served.current.compiled.copies.some((copy) => isOutdated(copy, served.runTimeRecords))) renew()
+    if (served.current.compiled.copies.some((copy) => isCopyOutdated(copy, served.runTimeRecords))) renew()
   }
 
   function pollAndRest(): void {

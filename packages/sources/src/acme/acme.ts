@@ -15,7 +15,7 @@ export function startAcme(server: Server, isRunning: (id: string) => boolean): v
   const { challenges } = fleet
 
   routes.add('GET /api/v1/acme', async (): Promise<ChallengesBody> => {
-    return { challenges: challenges.inForce.map(printChallenge) }
+    return { challenges: challenges.inForce.map(toChallengeBody) }
   })
 
   routes.add(
@@ -31,7 +31,7 @@ export function startAcme(server: Server, isRunning: (id: string) => boolean): v
       if (isRepeat && known !== undefined) {
         const servers = listServers(server, challenges, ({ made }) => made.has(known.id))
         reply.code(201)
-        return { challenge: printChallenge(known), servers, running: servers.missing.filter(isRunning) }
+        return { challenge: toChallengeBody(known), servers, running: servers.missing.filter(isRunning) }
       }
       const limit = findChallengeLimit(server, author, 1)
       if (limit !== undefined) throw new ApiError(429, limit)
@@ -46,7 +46,7 @@ export function startAcme(server: Server, isRunning: (id: string) => boolean): v
         signal,
       })
       reply.code(201)
-      return { challenge: printChallenge(challenge), ...reached, running: reached.servers.missing.filter(isRunning) }
+      return { challenge: toChallengeBody(challenge), ...reached, running: reached.servers.missing.filter(isRunning) }
     },
   )
 
@@ -55,11 +55,13 @@ export function startAcme(server: Server, isRunning: (id: string) => boolean): v
     const owner = readOwner(text)
     refuseExcess(served.current.compiled.configuration, caller, { name: owner })
     const name = formatName(owner)
-    const cleared = challenges.inForce.filter((one) => one.name === name && (value ?? one.value) === one.value)
+    const cleared = challenges.inForce.filter(
+      (challenge) => challenge.name === name && (value ?? challenge.value) === challenge.value,
+    )
     // It may have expired.
     if (cleared.length === 0) return { cleared: [], servers: { have: [], missing: [] } }
     const { servers } = await changeChallenges(server, { cleared, author: by })
-    return { cleared: cleared.map(printChallenge), servers }
+    return { cleared: cleared.map(toChallengeBody), servers }
   })
 }
 
@@ -74,6 +76,6 @@ function readOwner(text: string): Name {
   return foldName(name)
 }
 
-function printChallenge({ name, value, author, createdAt, expiresAt }: Challenge): ChallengeBody {
+function toChallengeBody({ name, value, author, createdAt, expiresAt }: Challenge): ChallengeBody {
   return { name, value, author, createdAt: formatTime(createdAt), expiresAt: formatTime(expiresAt) }
 }

@@ -3,7 +3,7 @@ import { awaitServers, type Server } from '@windrose/core'
 import { type Name, nameKey, Rtype, readName } from '@windrose/dns'
 import type { Challenge } from '@windrose/overrides'
 import { challengeKey } from '@windrose/snapshot'
-import { holderOf } from '@windrose/system'
+import { limitHolderOf } from '@windrose/system'
 
 /** A change of `_acme-challenge` records, and how long to wait for the other name servers. */
 export interface ChallengeChange {
@@ -60,7 +60,10 @@ export function findChallengeLimit({ fleet, host }: Server, author: string, coun
     .toArray()
   const formatLimit = (whose: string, max: number): string =>
     `${whose} set ${max} records that ended less than a day ago: try again later`
-  if (known.filter((one) => holderOf(one.author) === holderOf(author)).length + count > PER_AUTHOR_MAX)
+  if (
+    known.filter((challenge) => limitHolderOf(challenge.author) === limitHolderOf(author)).length + count >
+    PER_AUTHOR_MAX
+  )
     return formatLimit(`${author} has`, PER_AUTHOR_MAX)
   return known.length + count > RECORDS_MAX ? formatLimit('all callers together have', RECORDS_MAX) : undefined
 }

@@ -22,7 +22,7 @@ export function restoreAliases({ stateFile, log }: Pick<ServerBase, 'stateFile' 
   const stored = (file.load(log, { event: 'aliases_unreadable' })?.['aliases'] ?? []) as readonly StoredAlias[]
   const entries = stored.map(({ key, addresses, ttl, resolvedAt }) => {
     const octets = addresses.flatMap((text) => readAddress(text) ?? [])
-    const ofLength = (length: number): readonly Uint8Array[] => octets.filter((one) => one.length === length)
+    const ofLength = (length: number): readonly Uint8Array[] => octets.filter((address) => address.length === length)
     return [key, { ipv4: ofLength(4), ipv6: ofLength(16), ttl, resolvedAt }] as const
   })
   return { file, addresses: new Map(entries) }

@@ -33,7 +33,7 @@ export function approveAddresses(
     const state = registry.stateOf(listKey({ service, site, source }))
     // The service of a team has only the addresses in its networks, whatever the list says.
     if (state === undefined || teamOfService(configuration, service) !== undefined) return
-    const known = [...state.list.endpoints, ...state.listed, ...state.held].filter((one) => !one.isUnapproved)
+    const known = [...state.list.endpoints, ...state.listed, ...state.held].filter((endpoint) => !endpoint.isUnapproved)
     for (const check of secretChecksOf(configuration, service))
       for (const { address } of known) receiving.add(`${check} ${address}`)
   }

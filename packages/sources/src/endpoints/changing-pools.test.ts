@@ -48,7 +48,8 @@ const answered = () => {
   const { variants } = decide(service(), 'ipv4', UNPLACED, health())
   return [...new Set(variants.flatMap(({ endpoints }) => endpoints.map(hostOf)))].sort((a, b) => a - b)
 }
-const problems = (kind: string) => server.fleet.problems.all.flatMap((one) => (one.kind === kind ? one.message : []))
+const problems = (kind: string) =>
+  server.fleet.problems.all.flatMap((problem) => (problem.kind === kind ? problem.message : []))
 
 describe('health.ramp', () => {
   /** The steps of the endpoints that are up. */
@@ -262,13 +263,13 @@ describe('SRV targets of later priorities', () => {
       ([host, priority]) => `_web. 1 SRV ${priority} 1 80 n${host}.\nn${host}. 1 A ${address(+host)}`,
     )
     const { records } = readMasterFile({ file: '', origin: ROOT, text: lines.join('\n') })
-    const answers = records.filter((one) => formatName(one.owner) === formatName(qname) && one.rtype === qtype)
+    const answers = records.filter((record) => formatName(record.owner) === formatName(qname) && record.rtype === qtype)
     const rcode = formatName(qname) === failing ? Rcode.SERVFAIL : Rcode.NOERROR
     return { ...queryMessage({ qname, qtype, id: 1 }), qr: true, rcode, answers }
   }
   const pool = () =>
     service()
-      .pools[0]!.endpoints.map((one) => `${hostOf(one)}${one.standby ? 's' : ''}`)
+      .pools[0]!.endpoints.map((endpoint) => `${hostOf(endpoint)}${endpoint.standby ? 's' : ''}`)
       .join(' ')
 
   beforeEach(async () => {

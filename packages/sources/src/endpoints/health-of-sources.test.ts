@@ -134,7 +134,7 @@ function openAgent() {
 async function pass(beats, ...processes) {
   for (let i = 0; i < beats; i++) {
     time += BEAT_MS
-    for (const one of processes) await one.beat()
+    for (const member of processes) await member.beat()
   }
 }
 
@@ -151,16 +151,16 @@ const C = at(3)
 const stored = (part) => Buffer.from(memory.values.get(`server:one/one:${part}`) ?? '').toString()
 
 test('a checked endpoint leaves the parts and the votes of configured targets as they are, and its check travels once', async () => {
-  const one = openServer('one')
+  const first = openServer('one')
   const two = openServer('two')
-  await pass(8, one, two)
+  await pass(8, first, two)
   const old = () => [stored('checks'), stored('detail'), two.fleet.peers[0].body.words, two.fleet.peers[0].body.digest]
   const before = old()
-  one.list([A, B, C])
-  one.prober.sees.set(A.address, TargetState.up)
-  await pass(8, one, two)
+  first.list([A, B, C])
+  first.prober.sees.set(A.address, TargetState.up)
+  await pass(8, first, two)
   expect(old()).toEqual(before)
-  expect(one.prober.wholeLists).toBe(1)
+  expect(first.prober.wholeLists).toBe(1)
   expect(
     [...'abcdef']
       .map((level) => stored(`wants${level}`))
@@ -170,80 +170,80 @@ test('a checked endpoint leaves the parts and the votes of configured targets as
 })
 
 test('an agent probes endpoints of sources; its vote and its reason count while it lives, and it drops those that go', async () => {
-  const one = openServer('one')
+  const first = openServer('one')
   const agent = openAgent()
-  await pass(5, one, agent)
-  one.list([A, B])
+  await pass(5, first, agent)
+  first.list([A, B])
   agent.prober.sees.set(A.address, TargetState.up).set(B.address, TargetState.down)
-  await pass(2, one, agent)
-  expect([one.verdict(A.address), one.verdict(B.address)]).toEqual([Verdict.up, Verdict.down])
-  const detail = one.fleet.details('agent:sin/probe')(one.rowOf(B.address).counting[0])
+  await pass(2, first, agent)
+  expect([first.verdict(A.address), first.verdict(B.address)]).toEqual([Verdict.up, Verdict.down])
+  const detail = first.fleet.details('agent:sin/probe')(first.rowOf(B.address).counting[0])
   expect(detail).toEqual({ isUp: false, reason: 'state 2', latencyMs: 3, load: { figure: 2 } })
-  one.list([A])
-  await pass(2, one, agent)
+  first.list([A])
+  await pass(2, first, agent)
   expect([...agent.prober.targets.values()].filter((address) => address.startsWith('10.'))).toEqual([A.address])
   expect(agent.prober.wholeLists).toBe(1)
-  await pass(5, one)
-  expect(one.fleet.votes.global[one.rowOf(A.address).counting[0]]).toBe(TargetState.none)
+  await pass(5, first)
+  expect(first.fleet.votes.global[first.rowOf(A.address).counting[0]]).toBe(TargetState.none)
 })
 
 test('the vote of a peer does not flicker while both change their lists, each in its own order', async () => {
-  const one = openServer('one', [B, A])
+  const first = openServer('one', [B, A])
   const two = openServer('two', [A])
   two.prober.sees.set(A.address, TargetState.down)
-  await pass(6, one, two)
+  await pass(6, first, two)
   for (let i = 10; i < 40; i++) {
     for (const [server, others] of [
-      [one, [at(i), at(i + 1)].slice(i % 3)],
+      [first, [at(i), at(i + 1)].slice(i % 3)],
       [two, [at(i + 2)].slice(i % 2)],
     ]) {
       server.list([...others, A])
       for (const { address } of others) server.prober.sees.set(address, TargetState.up)
       await server.beat()
-      expect(one.fleet.votes.global[one.rowOf(A.address).counting[0]]).toBe(TargetState.down)
+      expect(first.fleet.votes.global[first.rowOf(A.address).counting[0]]).toBe(TargetState.down)
     }
   }
 })
 
 test('a new endpoint is answered from its first good result, and one that comes back starts without a verdict', async () => {
-  const one = openServer('one')
+  const first = openServer('one')
   const answered = () => {
-    const { configuration, table } = one.fleet.endpointIndex
+    const { configuration, table } = first.fleet.endpointIndex
     const web = configuration.services.find(({ name }) => name === 'web')
     return decide(web, 'ipv4', UNPLACED, table.health).variants.flatMap(({ endpoints }) =>
       endpoints.map(({ label }) => label),
     )
   }
-  one.prober.sees.set('192.0.2.1', TargetState.up)
-  await pass(5, one)
-  one.list([A])
+  first.prober.sees.set('192.0.2.1', TargetState.up)
+  await pass(5, first)
+  first.list([A])
   expect(answered()).not.toContain(A.address)
-  one.prober.sees.set(A.address, TargetState.up)
-  one.fleet.step()
+  first.prober.sees.set(A.address, TargetState.up)
+  first.fleet.step()
   expect(answered()).toContain(A.address)
-  one.list([])
-  one.prober.sees.delete(A.address)
-  one.list([A])
-  expect(one.verdict(A.address)).toBe(Verdict.unknown)
+  first.list([])
+  first.prober.sees.delete(A.address)
+  first.list([A])
+  expect(first.verdict(A.address)).toBe(Verdict.unknown)
 })
 
 test('verdicts outlive a restart, except those of endpoints that went meanwhile', async () => {
-  const one = openServer('one', [A, B, C])
-  one.prober.sees.set(A.address, TargetState.up).set(B.address, TargetState.down).set(C.address, TargetState.up)
-  await pass(5, one)
-  const next = openServer('one', [B, A], JSON.parse(JSON.stringify(one.fleet.state)))
+  const first = openServer('one', [A, B, C])
+  first.prober.sees.set(A.address, TargetState.up).set(B.address, TargetState.down).set(C.address, TargetState.up)
+  await pass(5, first)
+  const next = openServer('one', [B, A], JSON.parse(JSON.stringify(first.fleet.state)))
   next.list([B, A, C])
   expect([A, B, C].map(({ address }) => next.verdict(address))).toEqual([Verdict.up, Verdict.down, Verdict.unknown])
 })
 
 test('endpoints of sources report the load of a site whose pool is empty in the file', async () => {
-  const one = openServer('one')
+  const first = openServer('one')
   const added = [at(1, 'new'), at(2, 'new'), at(3, 'new', 'iad'), at(4)]
-  one.list(added)
-  for (const { address } of added) one.prober.sees.set(address, TargetState.up)
-  await pass(15, one)
-  expect(loadTargetsOf(one.fleet.endpointIndex, 0)).toHaveLength(2)
-  expect(one.fleet.capacity.sites(one.fleet.endpointIndex)[0]).toMatchObject({
+  first.list(added)
+  for (const { address } of added) first.prober.sees.set(address, TargetState.up)
+  await pass(15, first)
+  expect(loadTargetsOf(first.fleet.endpointIndex, 0)).toHaveLength(2)
+  expect(first.fleet.capacity.sites(first.fleet.endpointIndex)[0]).toMatchObject({
     site: 'fra',
     load: 4,
     source: 'reported',
@@ -251,22 +251,22 @@ test('endpoints of sources report the load of a site whose pool is empty in the 
 })
 
 test('servers differ if they keep other endpoints for long, but not because a list keeps changing', async () => {
-  const one = openServer('one', [A, B])
+  const first = openServer('one', [A, B])
   const two = openServer('two', [B, A])
-  const differ = () => sourcesDiffer(one.fleet.sourceDigest, one.fleet.peers[0].body.sources)
-  const problems = () => one.fleet.problems.all.filter(({ kind }) => kind === 'servers_differ')
-  await pass(6, one, two)
+  const differ = () => sourcesDiffer(first.fleet.sourceDigest, first.fleet.peers[0].body.sources)
+  const problems = () => first.fleet.problems.all.filter(({ kind }) => kind === 'servers_differ')
+  await pass(6, first, two)
   for (let i = 10; i < 20; i++) {
-    one.list([A, B, at(i, 'plain')])
-    await pass(1, one, two)
+    first.list([A, B, at(i, 'plain')])
+    await pass(1, first, two)
     expect(differ()).toBe(false)
     two.list([B, A, at(i, 'plain')])
   }
   two.list([B, { ...A, weight: 2 }, at(19, 'plain')])
-  await pass(40, one, two)
-  expect([differ(), problems().length, one.fleet.digest === two.fleet.digest]).toEqual([true, 1, true])
+  await pass(40, first, two)
+  expect([differ(), problems().length, first.fleet.digest === two.fleet.digest]).toEqual([true, 1, true])
   two.list([B, A, at(19, 'plain')])
-  await pass(6, one, two)
+  await pass(6, first, two)
   expect([differ(), problems().length]).toEqual([false, 0])
 })
 
@@ -293,46 +293,49 @@ test('after any changes, a server watches and serves the same as one that starts
   }
   await fc.assert(
     fc.property(fc.array(fc.shuffledSubarray(all), { minLength: 1, maxLength: 6 }), (lists) => {
-      const one = openServer('one')
-      for (const list of lists) one.list(list)
-      expect(describe(one)).toEqual(describe(openServer('two', lists.at(-1))))
+      const first = openServer('one')
+      for (const list of lists) first.list(list)
+      expect(describe(first)).toEqual(describe(openServer('two', lists.at(-1))))
     }),
     { numRuns: 60 },
   )
 })
 
 test('an endpoint that is not ready is down at once, is still probed, and needs no new probe to return', async () => {
-  const one = openServer('one', [A])
-  one.prober.sees.set(A.address, TargetState.up)
-  await pass(20, one)
-  one.list([{ ...A, ready: false }])
-  expect(one.verdict(A.address)).toBe(Verdict.down)
-  await pass(8, one)
-  expect([one.verdict(A.address), [...one.prober.targets.values()].includes(A.address)]).toEqual([Verdict.down, true])
-  one.list([A])
-  expect(one.verdict(A.address)).toBe(Verdict.up)
+  const first = openServer('one', [A])
+  first.prober.sees.set(A.address, TargetState.up)
+  await pass(20, first)
+  first.list([{ ...A, ready: false }])
+  expect(first.verdict(A.address)).toBe(Verdict.down)
+  await pass(8, first)
+  expect([first.verdict(A.address), [...first.prober.targets.values()].includes(A.address)]).toEqual([
+    Verdict.down,
+    true,
+  ])
+  first.list([A])
+  expect(first.verdict(A.address)).toBe(Verdict.up)
 })
 
 test('an endpoint that is not ready for the second time is down, and flaps only when it returns', async () => {
-  const one = openServer('one', [A])
-  one.prober.sees.set(A.address, TargetState.up)
-  await pass(20, one)
+  const first = openServer('one', [A])
+  first.prober.sees.set(A.address, TargetState.up)
+  await pass(20, first)
   const verdicts = [false, undefined, false, undefined].map((ready) => {
-    one.list([{ ...A, ready }])
-    return one.verdict(A.address)
+    first.list([{ ...A, ready }])
+    return first.verdict(A.address)
   })
   expect(verdicts).toEqual([Verdict.down, Verdict.up, Verdict.down, Verdict.flapping])
 })
 
 test('an endpoint that is not ready ranks above dead ones only while its checks pass', async () => {
-  const one = openServer(
+  const first = openServer(
     'one',
     [A, B].map((endpoint) => ({ ...endpoint, ready: false })),
   )
-  one.prober.sees.set(A.address, TargetState.up).set(B.address, TargetState.down)
-  await pass(20, one)
-  const { health } = one.fleet.endpointIndex.table
-  expect([A, B].map(({ address }) => isDisputed(healthOf(health, one.rowOf(address).index)))).toEqual([true, false])
+  first.prober.sees.set(A.address, TargetState.up).set(B.address, TargetState.down)
+  await pass(20, first)
+  const { health } = first.fleet.endpointIndex.table
+  expect([A, B].map(({ address }) => isDisputed(healthOf(health, first.rowOf(address).index)))).toEqual([true, false])
 })
 
 test.each([
@@ -342,17 +345,17 @@ test.each([
   'servers and agents agree on the pools when an address of %s joins a second one, without a whole new list',
   async (_, address, pools) => {
     const listed = [at(1, 'large'), at(2, 'large'), at(3, 'small')]
-    const one = openServer('one', listed)
+    const first = openServer('one', listed)
     const agent = openAgent()
     const countPools = async (endpoints) => {
-      one.list(endpoints)
-      await pass(5, one, agent)
-      expect(agent.prober.pools).toEqual(one.prober.pools)
-      return new Set([address, B.address, C.address].map((key) => one.prober.pools.get(key))).size
+      first.list(endpoints)
+      await pass(5, first, agent)
+      expect(agent.prober.pools).toEqual(first.prober.pools)
+      return new Set([address, B.address, C.address].map((key) => first.prober.pools.get(key))).size
     }
     expect(await countPools(listed)).toBe(2)
     expect(await countPools([...listed, { ...at(0, 'small'), address }])).toBe(pools)
     expect(await countPools(listed)).toBe(2)
-    expect(one.prober.wholeLists).toBe(1)
+    expect(first.prober.wholeLists).toBe(1)
   },
 )

@@ -11,7 +11,8 @@ afterEach(() => server.close())
 async function setAll(endpoints, source = 'asg') {
   for (const site of ['fra', 'iad']) {
     const lists = new Map()
-    for (const one of endpoints) if (one.site === site) lists.set(one.service, [...(lists.get(one.service) ?? []), one])
+    for (const endpoint of endpoints)
+      if (endpoint.site === site) lists.set(endpoint.service, [...(lists.get(endpoint.service) ?? []), endpoint])
     await server.sources.replace({ source, site, lists, isWhole: true, isForced: true, author: 'a' })
   }
 }
@@ -33,10 +34,10 @@ test('an endpoint of a source is up at once where nothing is checked, and touche
 
 test('an endpoint of a source is served without reading the endpoints of other services', async () => {
   const read: string[] = []
-  for (const one of server.served.current.compiled.configuration.endpoints) {
-    const { endpoint } = one
+  for (const row of server.served.current.compiled.configuration.endpoints) {
+    const { endpoint } = row
     if (endpoint.id.startsWith('plain/')) continue
-    Object.defineProperty(one, 'endpoint', { get: () => read.push(endpoint.id) && endpoint })
+    Object.defineProperty(row, 'endpoint', { get: () => read.push(endpoint.id) && endpoint })
   }
   const untilServed = new Promise((resolve) => server.served.follow(() => resolve([...read])))
   await setAll([ADDED])

@@ -46,7 +46,7 @@ async function failingLater(team: string) {
   // The server's own timer must not replace them before the status is read.
   const all = jest
     .spyOn(teams.server.fleet.problems, 'all', 'get')
-    .mockReturnValue(found.map(({ afterMs: _, ...one }) => ({ ...one, kind: 'source_failing', since: 0 })))
+    .mockReturnValue(found.map(({ afterMs: _, ...problem }) => ({ ...problem, kind: 'source_failing', since: 0 })))
   const { problems } = await send('own', `GET /status?team=${team}`)
   all.mockRestore()
   return problems.flatMap(({ kind, subject }) => (kind === 'source_failing' ? subject : []))

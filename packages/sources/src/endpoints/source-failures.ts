@@ -68,7 +68,8 @@ export class SourceFailures {
     for (const [key, failure] of this.#failures) {
       const { author, at } = failure
       const lists = [isSiteReport(failure.service) ? undefined : registry.stateOf(key), latestReport(registry, failure)]
-      const since = author === '' ? [] : lists.flatMap((one) => (one !== undefined && one.seenAt > at ? one : []))
+      const since =
+        author === '' ? [] : lists.flatMap((state) => (state !== undefined && state.seenAt > at ? state : []))
       // A list that was written before the failure may arrive after it. Then the next one ends it, whatever its clock says.
       failure.lateAt ??= since[0]?.seenAt
       const { lateAt = 0 } = failure

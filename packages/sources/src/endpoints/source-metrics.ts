@@ -1,5 +1,5 @@
 import type { Metric } from '@windrose/core'
-import { answeredOf, type ListState } from './lists/list-state.ts'
+import { answeredHeldOf, type ListState } from './lists/list-state.ts'
 import { listKey } from './lists/source-list.ts'
 import type { WithSources } from './source-writer.ts'
 
@@ -10,14 +10,14 @@ export const SOURCE_METRICS: readonly Metric<WithSources>[] = [
     type: 'gauge',
     labelNames: ['site', 'kind'],
     help: 'Endpoints that sources list, including held ones, by site and kind of source: api, endpoint, file, srv or update.',
-    collect: (server) => sumLists(server, (state) => state.listed.length + answeredOf(state).length),
+    collect: (server) => sumLists(server, (state) => state.listed.length + answeredHeldOf(state).length),
   },
   {
     name: 'windrose_source_held_endpoints',
     type: 'gauge',
     labelNames: ['site', 'kind'],
     help: 'Endpoints that their source no longer lists, but that stay in the answers for a while.',
-    collect: (server) => sumLists(server, (state) => answeredOf(state).length),
+    collect: (server) => sumLists(server, (state) => answeredHeldOf(state).length),
   },
 ]
 
@@ -29,7 +29,7 @@ function sumLists(
 ): ReturnType<Metric<WithSources>['collect']> {
   const sums = new Map(served.current.compiled.configuration.sites.map(({ name }) => [name, new Map<string, number>()]))
   for (const list of sources.registry.lists) {
-    const kind = KINDS.find((one) => list.source.startsWith(`${one}:`)) ?? 'api'
+    const kind = KINDS.find((candidate) => list.source.startsWith(`${candidate}:`)) ?? 'api'
     const byKind = sums.get(list.site)
     byKind?.set(kind, (byKind.get(kind) ?? 0) + count(sources.registry.stateOf(listKey(list))!))
   }

@@ -6,7 +6,7 @@ import { findOverflow, teamOfAuthor } from '@windrose/system'
 import { formatFirst, formatPlainCount, formatSpan, parsePoolId, serviceOfId } from '@windrose/text'
 import type { HealthView } from './lists/health-view.ts'
 import { overdueAt } from './lists/leases.ts'
-import { answeredOf, isEmptied, isGrace, type ListState, staleAtOf } from './lists/list-state.ts'
+import { answeredHeldOf, isEmptied, isGrace, type ListState, staleAtOf } from './lists/list-state.ts'
 import { GAP_MS } from './lists/peer-sync.ts'
 import { isSiteReport, latestReport, reportKey } from './lists/site-report.ts'
 import { listKey } from './lists/source-list.ts'
@@ -30,7 +30,7 @@ export function findSourceProblems(server: WithSources): ReadonlyMap<ProblemKind
   for (const state of registry.inForce) {
     const { list } = state
     if (state.lease.phase === 'lapsed') {
-      if (answeredOf(state).length > 0)
+      if (answeredHeldOf(state).length > 0)
         (lapsed.get(list.service) ?? lapsed.set(list.service, []).get(list.service)!).push(state)
       continue
     }
@@ -115,7 +115,8 @@ function findEndingGrace(server: WithSources, now: number): readonly FoundProble
   for (const state of registry.inForce) {
     const { list, held } = state
     const ending = held.filter(
-      (one) => isGrace(one.hold) && one.failedAt === undefined && one.until - now <= sources.graceMs / 2,
+      (endpoint) =>
+        isGrace(endpoint.hold) && endpoint.failedAt === undefined && endpoint.until - now <= sources.graceMs / 2,
     )
     if (ending.length === 0 || isDeletion(server, state)) continue
     health ??= registry.viewHealth()
@@ -140,7 +141,7 @@ function findLostHosts({ sources: { registry }, served }: WithSources): readonly
 }
 
 function describeLastResort(service: string, states: readonly ListState[]): FoundProblem {
-  const count = states.reduce((sum, state) => sum + answeredOf(state).length, 0)
+  const count = states.reduce((sum, state) => sum + answeredHeldOf(state).length, 0)
   const sources = formatFirst([...new Set(states.map(({ list }) => list.source))], 3)
   const message = `service ${service} has clients without a healthy listed endpoint; answering ${formatPlainCount(count, 'endpoint')} whose lease has ended, for a day at most (${sources})`
   return { level: 'error', subject: service, about: { services: [service] }, message }

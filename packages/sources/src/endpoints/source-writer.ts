@@ -4,16 +4,16 @@ import { findSecretLeak } from '@windrose/snapshot'
 import { printableText } from '@windrose/text'
 import { approveAddresses } from './approve-addresses.ts'
 import { findOtherOwner, isLeftBehind, isOwnList, listsAtSite } from './list-owners.ts'
-import { type Edit, editsAfter } from './lists/edits.ts'
+import { editsAfter, type ListEdit } from './lists/edits.ts'
 import { markHeld } from './lists/grace.ts'
-import { answeredOf } from './lists/list-state.ts'
+import { answeredHeldOf } from './lists/list-state.ts'
 import { isSiteReport, reportService } from './lists/site-report.ts'
 import type { SourceJournal } from './lists/source-journal.ts'
 import {
   type ListedContent,
   type ListedEndpoint,
   listKey,
-  octetsOf,
+  listOctets,
   type SourceList,
   withoutStandby,
 } from './lists/source-list.ts'
@@ -24,7 +24,7 @@ import { SourceFailures } from './source-failures.ts'
 import { admitLists } from './template-hosts.ts'
 
 /** What a source lists now at one site. */
-export interface Listing {
+export interface SourceListing {
   /** Callers of the API choose names without a colon. Sources that windrose reads itself are `KIND:NAME`. */
   readonly source: string
   readonly site: string
@@ -67,7 +67,7 @@ export interface Listing {
   /** Its caller cannot wait until the lists are answered, only until its UPDATE key reads them back. */
   readonly isHurried?: boolean
   /** By service, if the lists are the result of changes to single addresses. Other servers then apply only these changes. */
-  readonly edits?: ReadonlyMap<string, Edit>
+  readonly edits?: ReadonlyMap<string, ListEdit>
 }
 
 /** What a listing has changed. Endpoints are `service/site/address`. */
@@ -90,7 +90,7 @@ export interface ListingRefusal {
 export class SourceWriter {
   readonly registry: SourceRegistry
   readonly failures: SourceFailures
-  readonly recent: RecentListings<Listing>
+  readonly recent: RecentListings<SourceListing>
   readonly #server: Server
   readonly #journal: SourceJournal
 
@@ -103,7 +103,7 @@ export class SourceWriter {
   }
 
   /** Replaces lists of a source. Resolves when this server answers with them and has them on disk, or cannot write them. */
-  async replace(given: Listing): Promise<ListingEffect | ListingRefusal> {
+  async replace(given: SourceListing): Promise<ListingEffect | ListingRefusal> {
     const listing = { ...given, author: given.author.slice(0, 200), forced: this.#forcedOf(given) }
     const { served, host } = this.#server
     const { source, site, isWhole = false } = listing
@@ -111,7 +111,7 @@ export class SourceWriter {
     const read = this.#read(listing)
     if ('problem' in read) return read
     const { lists, refused } = read
-    const keyOf = (service: string): string => listKey({ service, site, source })
+    const serviceKey = (service: string): string => listKey({ service, site, source })
     const unforced = new Map(lists.entries().filter(([service]) => !isForced(listing, service)))
     const after = new Map([...lists, ...this.#withHeld(listing, unforced, timeMs)])
     const next = [...after].flatMap(([service, endpoints]) => this.#next(listing, service, endpoints, timeMs) ?? [])
@@ -122,7 +122,7 @@ export class SourceWriter {
     if (isWhole) this.recent.add({ ...given, author: listing.author })
     if (!listing.isDeclared) this.#noteRefused(listing, read)
     const held = [...lists.keys()].flatMap((service) =>
-      answeredOf(this.registry.stateOf(keyOf(service)) ?? { held: [] }).map(({ address, until }) => ({
+      answeredHeldOf(this.registry.stateOf(serviceKey(service)) ?? { held: [] }).map(({ address, until }) => ({
         endpoint: `${service}/${site}/${address}`,
         until: until + this.registry.clock.offsetMs,
       })),
@@ -139,7 +139,7 @@ export class SourceWriter {
   }
 
   /** A grace period would bring the machines that another team has left behind into the answers. */
-  #forcedOf({ site, source, lists, forced = new Set() }: Listing): ReadonlySet<string> {
+  #forcedOf({ site, source, lists, forced = new Set() }: SourceListing): ReadonlySet<string> {
     const { configuration } = this.#server.served.current.compiled
     const leftBehind = lists
       .keys()
@@ -153,7 +153,7 @@ export class SourceWriter {
 
   /** Reports refusals as problems, because nobody may read the response. A name without a list is reported for the whole site. */
   #noteRefused(
-    { site, source, author, isWhole, leftOut, refused: earlier = new Map() }: Listing,
+    { site, source, author, isWhole, leftOut, refused: earlier = new Map() }: SourceListing,
     { lists, refused }: ReadLists,
   ): void {
     for (const service of [...lists.keys(), ...(isWhole ? [reportService(author)] : [])])
@@ -168,14 +168,14 @@ export class SourceWriter {
       const reason = printableText(`the list of ${name} was refused: ${problem}`, 500)
       this.failures.set({ service, site, source }, reason, { author: author || source })
     }
-    for (const [service, [first]] of [...(leftOut ?? [])].filter(([one]) => lists.has(one)).slice(0, REFUSED_MAX)) {
+    for (const [service, [first]] of [...(leftOut ?? [])].filter(([name]) => lists.has(name)).slice(0, REFUSED_MAX)) {
       const reason = `${first!.address} was refused: ${first!.problem}`
       this.failures.set({ service, site, source }, reason, { author: author || source, isPartial: true })
     }
   }
 
   /** The lists to replace, by service. One wrong list of a whole listing does not stop the others. */
-  #read(listing: Listing): ReadLists | ListingRefusal {
+  #read(listing: SourceListing): ReadLists | ListingRefusal {
     const { source, site, author, lists: given, isWhole } = listing
     const { served } = this.#server
     const { configuration } = served.current.compiled
@@ -201,8 +201,8 @@ export class SourceWriter {
       if (pool !== undefined) return { kind: 'no_pool', problem: pool.problem }
       const valid = readEndpoints(sent)
       if ('problem' in valid) return { kind: 'invalid', ...valid }
-      const endpoints = valid.map((one) =>
-        isApproved(service, one.address) ? one : { ...one, isUnapproved: true as const },
+      const endpoints = valid.map((endpoint) =>
+        isApproved(service, endpoint.address) ? endpoint : { ...endpoint, isUnapproved: true as const },
       )
       const foreign = listing.isOfAnyOwner ? undefined : findOtherOwner(configuration, known, author, endpoints)
       if (foreign !== undefined) return { kind: 'foreign', problem: foreign }
@@ -210,7 +210,7 @@ export class SourceWriter {
       const named = listing.edits?.get(service)?.named
       const leak = endpoints
         .filter(({ address, isUnapproved }) => isUnapproved && (named?.includes(address) ?? true))
-        .map((one) => findSecretLeak(configured, { ...one, service, source }))
+        .map((endpoint) => findSecretLeak(configured, { ...endpoint, service, source }))
         .find(Boolean)
       if (leak !== undefined) return { kind: 'secret', problem: leak }
       const growth = listing.isDeclared ? 0 : endpoints.length - this.registry.endpointsOf(key).length
@@ -229,7 +229,7 @@ export class SourceWriter {
   }
 
   /** The lists with the endpoints that stay for a grace period. */
-  #withHeld({ site, source, bridged, isWhole }: Listing, lists: Lists, wallMs: number): Lists {
+  #withHeld({ site, source, bridged, isWhole }: SourceListing, lists: Lists, wallMs: number): Lists {
     const { registry } = this
     const { graceMs } = this.#server.served.current.compiled.configuration.sources
     const replacements = [...lists].map(([service, endpoints]) => ({
@@ -243,7 +243,7 @@ export class SourceWriter {
   }
 
   /** Returns an error message if these versions exceed the author's quota. A listing that adds no endpoints or names is always taken. */
-  #findOveruse(listing: Listing, next: readonly SourceList[]): string | undefined {
+  #findOveruse(listing: SourceListing, next: readonly SourceList[]): string | undefined {
     const steps = next.map((list) => {
       const known = this.registry.get(listKey(list))
       return {
@@ -259,7 +259,7 @@ export class SourceWriter {
     const growth = { endpoints: 0, octets: 0 }
     for (const { list, known, before, after } of steps) {
       growth.endpoints += after - before
-      growth.octets += (after > 0 ? octetsOf(list) : 0) - (before > 0 ? octetsOf(known!) : 0)
+      growth.octets += (after > 0 ? listOctets(list) : 0) - (before > 0 ? listOctets(known!) : 0)
     }
     return this.registry.usage.findOveruse(listing, growth)
   }
@@ -273,9 +273,14 @@ export class SourceWriter {
   }
 
   /** The next version of a list; undefined if the stores need not know. */
-  #next(listing: Listing, service: string, all: readonly ListedEndpoint[], timeMs: number): SourceList | undefined {
+  #next(
+    listing: SourceListing,
+    service: string,
+    all: readonly ListedEndpoint[],
+    timeMs: number,
+  ): SourceList | undefined {
     const endpoints = withoutStandby(all)
-    const standby = all.filter((one) => one.standby)
+    const standby = all.filter((endpoint) => endpoint.standby)
     const { source, site, author, content, forMs, isWhole } = listing
     const { registry } = this
     const key = listKey({ service, site, source })
@@ -324,7 +329,7 @@ export class SourceWriter {
   }
 }
 
-function isForced(listing: Listing, service: string): boolean {
+function isForced(listing: SourceListing, service: string): boolean {
   return listing.isForced === true || listing.forced?.has(service) === true
 }
 

@@ -86,7 +86,9 @@ describe('with an alias', () => {
       const aliases = addresses.length === 0 ? new Map() : resolved(...addresses)
       const { compiled, merged } = createGeneration(configured, aliases)
       for (const { configuration } of [compiled, withAliases(configured, aliases)]) {
-        expect(probed(configuration).filter((one) => /^(lb|203|198.51.100.7$)/.test(one))).toEqual(addresses.slice(1))
+        expect(probed(configuration).filter((address) => /^(lb|203|198.51.100.7$)/.test(address))).toEqual(
+          addresses.slice(1),
+        )
       }
       expect(merged.unprobed).toHaveLength(Math.min(1, addresses.length))
     },
@@ -122,7 +124,7 @@ describe('with an alias', () => {
     expect(probed(teams.server.served.configured.configuration)).toContain('lb.example')
     expect(probed(present())).not.toContain('lb.example')
     const { targets } = present().sites.find(({ name }) => name === 'iad').capacity.reported
-    const asked = present().probeTargets.filter((one) => targets.some(({ id }) => id === one.id))
+    const asked = present().probeTargets.filter((target) => targets.some(({ id }) => id === target.id))
     expect([targets.length, asked.map(({ address }) => address).sort()]).toEqual([2, ['192.0.2.2', 'own.example']])
   })
 })

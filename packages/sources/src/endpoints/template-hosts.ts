@@ -2,7 +2,7 @@ import { chooseHosts, findHostClash, HOSTS_MAX, templateOf } from '@windrose/con
 import { readName } from '@windrose/dns'
 import { type FoundProblem, THIS_SERVER } from '@windrose/fleet'
 import { findOpenPool, indexServices, type Served, type TemplateCompiler } from '@windrose/snapshot'
-import { findOveruse, holderOf } from '@windrose/system'
+import { findOveruse, limitHolderOf } from '@windrose/system'
 import { isPoolReference } from '@windrose/text'
 import { findName, nodeService } from '@windrose/zone'
 import type { SourceRegistry } from './lists/source-registry.ts'
@@ -69,7 +69,10 @@ export function admitLists(
             some.map(({ service }) => service),
           ),
         )
-      hosts = { all: hostsOf(lists), own: hostsOf(lists.filter((list) => holderOf(list.author) === holderOf(author))) }
+      hosts = {
+        all: hostsOf(lists),
+        own: hostsOf(lists.filter((list) => limitHolderOf(list.author) === limitHolderOf(author))),
+      }
     }
     const { all, own } = hosts
     const overuse = all.has(name) ? undefined : findOveruse(WHAT, own.size + 1, HOSTS_MAX, all.size - own.size)

@@ -88,7 +88,7 @@ test('HTTP checks without a host ask for the host name, and the last resort serv
   for (const id of filled(SHOP)) {
     const { targets } = endpoints.find(({ endpoint }) => endpoint.id === id)
     const hosts = targets.map(
-      (target) => server.fleet.endpointIndex.targets.find((one) => one.id === target).check.host,
+      (target) => server.fleet.endpointIndex.targets.find((candidate) => candidate.id === target).check.host,
     )
     expect(hosts).toEqual([SHOP, 'fixed.example', undefined])
   }
@@ -151,7 +151,7 @@ test('a host name leads to the service that it is steered to, or to its own', as
     ['text.apps', 'has records in the zone'],
     ['a.sub.apps', 'is delegated'],
     ['one.apps', 'is steered to the single pool web/fra'],
-    ...['apps', 'other', 'xapps', '*.apps', '_acme-challenge.a.apps', '-a.apps'].map((one) => [one, 'no template']),
+    ...['apps', 'other', 'xapps', '*.apps', '_acme-challenge.a.apps', '-a.apps'].map((label) => [label, 'no template']),
     ['a b.apps', 'invalid host name'],
     ['a..apps', 'invalid host name'],
   ]) {

@@ -8,7 +8,9 @@ export function startPushes({ routes, fleet, served }: Server): void {
   routes.add('PUT /api/v1/push/{check}/{endpoint}', async ({ check, endpoint, ...pushed }, { caller, reply }) => {
     const octets = readAddress(endpoint)
     const address = octets === undefined ? endpoint : formatAddress(octets)
-    const target = fleet.endpointIndex.targets.find((one) => one.check.name === check && one.address === address)
+    const target = fleet.endpointIndex.targets.find(
+      (candidate) => candidate.check.name === check && candidate.address === address,
+    )
     if (target === undefined || target.check.type !== 'push') {
       throw new ApiError(404, `no push check "${check.slice(0, 100)}" with an endpoint "${endpoint.slice(0, 100)}"`)
     }
@@ -28,7 +30,7 @@ function refuseForeign(configuration: Configuration, caller: Grant, target: Prob
     )
   // Without an endpoint, the target only reports the load of a site.
   if (excesses.length === 0) refuseExcess(configuration, caller, { service: '*', site: '*' })
-  const excess = excesses.find((one) => one !== undefined)
+  const excess = excesses.find((problem) => problem !== undefined)
   if (excess === undefined) return
   const shared = `; that endpoint shares the check and the address with yours: use a push check of your own`
   throw new ApiError(403, excesses.includes(undefined) ? excess + shared : excess)

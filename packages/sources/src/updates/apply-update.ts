@@ -1,7 +1,7 @@
 import { canonicalRdata, formatName, formatRtype, type Name, Rcode, type Rr, Rtype } from '@windrose/dns'
 import { InfoCode } from '@windrose/nameserver'
-import type { Update } from './read-update.ts'
-import { refusal, type UpdateOutcome, type UpdateRefusal } from './update-outcome.ts'
+import type { DnsUpdate } from './read-update.ts'
+import { type UpdateOutcome, type UpdateRefusal, updateRefusal } from './update-outcome.ts'
 
 /** The type of each record of a list, by its data as text. */
 export type RecordList = Map<string, number>
@@ -21,18 +21,18 @@ export interface KeyRecords {
    * Replaces all these lists, which `changes` have made, or none. They are replaced before the call returns; it resolves when they
    * are answered.
    */
-  replace(lists: ReadonlyMap<string, RecordList>, changes: Update['changes']): Promise<UpdateOutcome>
+  replace(lists: ReadonlyMap<string, RecordList>, changes: DnsUpdate['changes']): Promise<UpdateOutcome>
 }
 
 /** Reads the records that no key can change: see `zoneRrset`. */
 type ZoneRrset = (rr: Rr) => readonly Rr[] | undefined
 
 /** Checks the prerequisites and makes all changes or none, with nothing in between (RFC 2136 3.7). */
-export async function applyUpdate(update: Update, records: KeyRecords, inZone: ZoneRrset): Promise<UpdateOutcome> {
+export async function applyUpdate(update: DnsUpdate, records: KeyRecords, inZone: ZoneRrset): Promise<UpdateOutcome> {
   const unmet = checkPrerequisites(update, records, inZone)
   if (unmet !== undefined) return unmet
   const lists = new Map<string, RecordList>()
-  const changes: Update['changes'][number][] = []
+  const changes: DnsUpdate['changes'][number][] = []
   for (const change of update.changes) {
     const { kind, rtype } = change
     const name = listFor(change, records)
@@ -58,16 +58,16 @@ export async function applyUpdate(update: Update, records: KeyRecords, inZone: Z
 function listFor({ owner, rtype }: Rr, records: KeyRecords): string | UpdateRefusal {
   if (rtype === Rtype.ANY || records.types.includes(rtype)) return records.listOf(owner)
   const reason = `the key may change only ${records.types.map(formatRtype).join(' and ')} records, not ${formatRtype(rtype)}`
-  return refusal(Rcode.REFUSED, reason, InfoCode.NOT_SUPPORTED)
+  return updateRefusal(Rcode.REFUSED, reason, InfoCode.NOT_SUPPORTED)
 }
 
-function deletesNothing(change: Update['changes'][number], rrset: readonly Rr[] | undefined): boolean {
+function deletesNothing(change: DnsUpdate['changes'][number], rrset: readonly Rr[] | undefined): boolean {
   if (change.kind === 'add' || rrset === undefined) return false
   return change.kind === 'delete' ? !rrset.map(dataOf).includes(dataOf(change)) : rrset.length === 0
 }
 
 /** RFC 2136 3.2.5. Where the key may set records, they see only the key's. Elsewhere they see the zone. */
-function checkPrerequisites({ prerequisites }: Update, records: KeyRecords, inZone: ZoneRrset): UpdateOutcome {
+function checkPrerequisites({ prerequisites }: DnsUpdate, records: KeyRecords, inZone: ZoneRrset): UpdateOutcome {
   const rrsets = new Map<string, readonly string[]>()
   const expected = new Map<string, { readonly rrset: readonly string[]; readonly texts: Set<string> }>()
   for (const prerequisite of prerequisites) {
@@ -95,7 +95,7 @@ function checkPrerequisites({ prerequisites }: Update, records: KeyRecords, inZo
 }
 
 function unmet(rcode: number, finding: string): UpdateRefusal {
-  return refusal(rcode, `prerequisite not met: ${finding}`)
+  return updateRefusal(rcode, `prerequisite not met: ${finding}`)
 }
 
 /** The same for records whose data differs only in the case of names. */

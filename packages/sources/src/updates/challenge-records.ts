@@ -7,7 +7,7 @@ import { findChallengeRefusal } from '../acme/refuse-challenge.ts'
 import type { KeyRecords, RecordList } from './apply-update.ts'
 import type { ReplayGuard } from './replay-guard.ts'
 import { checkOwner, type SignedUpdate } from './signed-update.ts'
-import { OUTDATED, prohibited, refusal, type UpdateOutcome, type UpdateRefusal } from './update-outcome.ts'
+import { OUTDATED, prohibited, type UpdateOutcome, type UpdateRefusal, updateRefusal } from './update-outcome.ts'
 
 /** The TXT records of an `acme` key: the challenges that it has set, by owner. */
 export class ChallengeRecords implements KeyRecords {
@@ -41,7 +41,7 @@ export class ChallengeRecords implements KeyRecords {
 
   checkNew(rr: Rr): UpdateOutcome {
     if (/^[ -~]{1,128}$/.test(this.textOf(rr))) return undefined
-    return refusal(Rcode.REFUSED, 'invalid challenge: expected one string of 1 to 128 printable ASCII characters')
+    return updateRefusal(Rcode.REFUSED, 'invalid challenge: expected one string of 1 to 128 printable ASCII characters')
   }
 
   async replace(lists: ReadonlyMap<string, RecordList>): Promise<UpdateOutcome> {
@@ -62,10 +62,11 @@ export class ChallengeRecords implements KeyRecords {
         .toArray()
     })
     const cleared = [...lists].flatMap(([name, list]) => this.#own(name).filter(({ value }) => !list.has(value)))
-    const isLater = (one: Challenge): boolean => one.createdAt > signedBy && !this.#replays.isOwnChallenge(one.id)
+    const isLater = (challenge: Challenge): boolean =>
+      challenge.createdAt > signedBy && !this.#replays.isOwnChallenge(challenge.id)
     if (cleared.some(isLater) || made.some(({ id }) => fleet.challenges.set.made.has(id))) return OUTDATED
     const limit = made.length === 0 ? undefined : findChallengeLimit(this.#server, author, made.length)
-    if (limit !== undefined) return refusal(Rcode.REFUSED, limit)
+    if (limit !== undefined) return updateRefusal(Rcode.REFUSED, limit)
     this.#replays.noteOwnChallenges(made, fleet.challenges.inForce)
     const change = { made, cleared, author, serversMs: WAIT_MS, secondariesMs: WAIT_MS }
     const { servers, secondaries } = await changeChallenges(this.#server, change)
@@ -81,7 +82,7 @@ export class ChallengeRecords implements KeyRecords {
 
   #own(name: string): readonly Challenge[] {
     return this.#server.fleet.challenges.inForce.filter(
-      (one) => one.name === name && one.author === this.#update.rule.source,
+      (challenge) => challenge.name === name && challenge.author === this.#update.rule.source,
     )
   }
 }

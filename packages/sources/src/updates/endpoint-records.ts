@@ -4,16 +4,16 @@ import { grantedHost, hostNameOf, templateOf } from '@windrose/nameserver'
 import { findOpenPool, indexServices } from '@windrose/snapshot'
 import { parseServiceReference } from '@windrose/text'
 import { lookupName } from '@windrose/zone'
-import type { Edit } from '../endpoints/lists/edits.ts'
+import type { ListEdit } from '../endpoints/lists/edits.ts'
 import { type ListedEndpoint, listKey, SOURCE_LIMITS } from '../endpoints/lists/source-list.ts'
 import type { GivenEndpoint } from '../endpoints/read-endpoints.ts'
 import type { WithSources } from '../endpoints/source-writer.ts'
 import { serviceOfHost } from '../endpoints/template-hosts.ts'
 import type { KeyRecords, RecordList } from './apply-update.ts'
-import type { Update } from './read-update.ts'
+import type { DnsUpdate } from './read-update.ts'
 import type { ListVersion, ReplayGuard } from './replay-guard.ts'
 import { checkOwner, type SignedUpdate } from './signed-update.ts'
-import { OUTDATED, prohibited, refusal, type UpdateOutcome, type UpdateRefusal } from './update-outcome.ts'
+import { OUTDATED, prohibited, type UpdateOutcome, type UpdateRefusal, updateRefusal } from './update-outcome.ts'
 
 /** The A and AAAA records of a site's key: its list of endpoints in the pool of each steered name or host, by service. */
 export class EndpointRecords implements KeyRecords {
@@ -83,7 +83,7 @@ export class EndpointRecords implements KeyRecords {
     return prohibited(`${formatAddress(rdata)} is outside the "networks" of the key`)
   }
 
-  async replace(records: ReadonlyMap<string, RecordList>, changes: Update['changes']): Promise<UpdateOutcome> {
+  async replace(records: ReadonlyMap<string, RecordList>, changes: DnsUpdate['changes']): Promise<UpdateOutcome> {
     const { rule, signedBy } = this.#update
     const lists = this.#endpointsOf(records, changes)
     const services = [...lists.keys()]
@@ -109,12 +109,12 @@ export class EndpointRecords implements KeyRecords {
     })
     for (const service of services) this.#replays.noteOwn(this.#version(service))
     const result = await effect
-    return 'problem' in result ? refusal(Rcode.REFUSED, result.problem) : undefined
+    return 'problem' in result ? updateRefusal(Rcode.REFUSED, result.problem) : undefined
   }
 
   /** Without the endpoints that stay only for a grace period: the key has deleted those. */
   #listed(service: string): readonly ListedEndpoint[] {
-    return this.#server.sources.registry.stateOf(this.#keyOf(service))?.listed ?? []
+    return this.#server.sources.registry.stateOf(this.#serviceKey(service))?.listed ?? []
   }
 
   /**
@@ -123,7 +123,7 @@ export class EndpointRecords implements KeyRecords {
    */
   #endpointsOf(
     lists: ReadonlyMap<string, RecordList>,
-    changes: Update['changes'],
+    changes: DnsUpdate['changes'],
   ): ReadonlyMap<string, readonly GivenEndpoint[]> {
     const ttls = new Map<string, number>()
     const names = new Map<string, readonly string[]>()
@@ -142,7 +142,7 @@ export class EndpointRecords implements KeyRecords {
     }
     return new Map(
       lists.entries().map(([service, list]) => {
-        const known = new Map(this.#listed(service).map((one) => [one.address, one]))
+        const known = new Map(this.#listed(service).map((endpoint) => [endpoint.address, endpoint]))
         const endpoints = [...list].map(([address, rtype]): GivenEndpoint => {
           const before = known.get(address)
           // A tool that renames a record deletes it and adds it in one message.
@@ -159,7 +159,7 @@ export class EndpointRecords implements KeyRecords {
   }
 
   /** What the message says of each list, so that servers which know other addresses keep those. */
-  #edits(changes: Update['changes']): ReadonlyMap<string, Edit> {
+  #edits(changes: DnsUpdate['changes']): ReadonlyMap<string, ListEdit> {
     const edits = new Map<string, { named: string[]; replaced: string[]; cleared: (0 | 1)[] }>()
     const gaining = new Set(changes.flatMap(({ kind, owner }) => (kind === 'add' ? hostNameOf(owner) : [])))
     for (const change of changes) {
@@ -178,20 +178,20 @@ export class EndpointRecords implements KeyRecords {
    * The services whose lists get no grace period. A client that only deletes an address means it. One that replaces it cannot know
    * whether the new one works (C10), and one that deletes an RRset may have lost its own list.
    */
-  #findForced(changes: Update['changes'], edits: ReadonlyMap<string, Edit>): ReadonlySet<string> {
+  #findForced(changes: DnsUpdate['changes'], edits: ReadonlyMap<string, ListEdit>): ReadonlySet<string> {
     if (changes.some(({ kind }) => kind === 'delete_rrset')) return new Set()
     const losing = changes.flatMap(({ kind, owner }) => (kind === 'delete' ? (this.listOf(owner) as string) : []))
     return new Set(losing.filter((service) => !edits.get(service)!.replaced?.length))
   }
 
-  #keyOf(service: string): string {
+  #serviceKey(service: string): string {
     return listKey({ service, site: this.#site, source: this.#update.rule.source })
   }
 
   /** A server whose clock is ahead must not make later messages look like replays. */
   #version(service: string): ListVersion | undefined {
     const { registry } = this.#server.sources
-    const key = this.#keyOf(service)
+    const key = this.#serviceKey(service)
     const standing = registry.stateOf(key)
     return (
       standing && {

@@ -2,7 +2,7 @@ import { isWithin, parseMessage, Rclass, Rcode, Rtype } from '@windrose/dns'
 import fc from 'fast-check'
 import { composeUpdate } from '../testing/update-messages.ts'
 import { applyUpdate } from './apply-update.ts'
-import { readUpdate, readZone } from './read-update.ts'
+import { readUpdate, readUpdateZone } from './read-update.ts'
 
 const address = fc.constantFrom('A 192.0.2.1', 'A 192.0.2.2', 'AAAA 2001:db8::1')
 const line = fc.oneof(
@@ -19,7 +19,7 @@ test('a damaged update is refused, or is read whole and lies in its zone', async
       for (const [at, octet] of octets) packet[at % packet.length] = octet
       const message = parseMessage(packet)
       if ('malformed' in message) return
-      const zone = readZone(message)
+      const zone = readUpdateZone(message)
       const update = 'rcode' in zone ? zone : readUpdate(zone, message)
       if ('rcode' in update) {
         expect(octets).not.toEqual([])
@@ -55,13 +55,13 @@ test('one message has the same effect as its changes one after another', async (
     }
     for (const lines of messages) {
       const message = parseMessage(composeUpdate(lines).packet)
-      await applyUpdate(readUpdate(readZone(message), message), records, () => [])
+      await applyUpdate(readUpdate(readUpdateZone(message), message), records, () => [])
     }
     return kept
   }
   await fc.assert(
     fc.property(fc.array(line), async (lines) => {
-      expect(await play([lines])).toEqual(await play(lines.map((one) => [one])))
+      expect(await play([lines])).toEqual(await play(lines.map((line) => [line])))
     }),
   )
 })

@@ -2,8 +2,8 @@ import type { UpdateRule } from '@windrose/config'
 import { formatName, type Name, nameKey, Rcode } from '@windrose/dns'
 import type { Served } from '@windrose/snapshot'
 import { findName } from '@windrose/zone'
-import type { Update } from './read-update.ts'
-import { prohibited, refusal, type UpdateOutcome } from './update-outcome.ts'
+import type { DnsUpdate } from './read-update.ts'
+import { prohibited, type UpdateOutcome, updateRefusal } from './update-outcome.ts'
 
 /** The signature of an update, with the rule of its key. */
 export interface SignedUpdate {
@@ -15,12 +15,13 @@ export interface SignedUpdate {
 }
 
 /** Refuses an update with a name that belongs to a zone below that of the rule. */
-export function checkZone(served: Served, { apex }: UpdateRule, { prerequisites, changes }: Update): UpdateOutcome {
+export function checkZone(served: Served, { apex }: UpdateRule, { prerequisites, changes }: DnsUpdate): UpdateOutcome {
   const { snapshot, compiled } = served.current
   const own = formatName(apex).toLowerCase()
   for (const { owner } of [...prerequisites, ...changes]) {
     const zone = compiled.configuration.zones[findName(snapshot.zones, owner)?.zone ?? -1]?.apex
-    if (zone?.toLowerCase() !== own) return refusal(Rcode.NOTZONE, `${formatName(owner)} belongs to the zone ${zone}`)
+    if (zone?.toLowerCase() !== own)
+      return updateRefusal(Rcode.NOTZONE, `${formatName(owner)} belongs to the zone ${zone}`)
   }
   return undefined
 }

@@ -2,16 +2,16 @@ import { openQuery, RELAYED_MAX, type RelayedUpdate } from '@windrose/answering'
 import { equalNames, formatName, formatRcode, type Message, parseMessage, Rcode } from '@windrose/dns'
 import { formatAddress } from '@windrose/ip'
 import { InfoCode, isSameKey, type TsigKey } from '@windrose/nameserver'
-import { Usage } from '@windrose/system'
+import { SharedUsage } from '@windrose/system'
 import type { WithSources } from '../endpoints/source-writer.ts'
 import { applyUpdate } from './apply-update.ts'
 import { ChallengeRecords } from './challenge-records.ts'
 import { composeResponse } from './compose-response.ts'
 import { EndpointRecords } from './endpoint-records.ts'
-import { readUpdate, readZone } from './read-update.ts'
+import { readUpdate, readUpdateZone } from './read-update.ts'
 import { ReplayGuard } from './replay-guard.ts'
 import { checkZone, type SignedUpdate } from './signed-update.ts'
-import { prohibited, refusal, type UpdateOutcome } from './update-outcome.ts'
+import { prohibited, type UpdateOutcome, updateRefusal } from './update-outcome.ts'
 import { zoneRrset } from './zone-records.ts'
 
 /** Answers DNS UPDATE (RFC 2136). The answering threads pass on only messages with a valid signature. */
@@ -20,7 +20,7 @@ export class UpdateHandler {
   readonly counts = { applied: 0, refused: 0 }
   readonly #server: WithSources
   readonly #replays = new ReplayGuard()
-  readonly #waiting = new Usage()
+  readonly #waiting = new SharedUsage()
 
   constructor(server: WithSources) {
     this.#server = server
@@ -48,7 +48,7 @@ export class UpdateHandler {
     const apply = (): Promise<UpdateOutcome> =>
       this.#apply(parsed, key, signature).catch((err: unknown) => {
         log.error({ event: 'update_failed', key: keyName, err }, `update by key ${keyName} failed: ${err}`)
-        return refusal(Rcode.SERVFAIL, 'internal error: see the log of the server')
+        return updateRefusal(Rcode.SERVFAIL, 'internal error: see the log of the server')
       })
     // Each waiting update takes room in the relay of a thread, which all keys share.
     const overuse = this.#waiting.findOveruse(WAITING, keyName, 1, RELAYED_MAX / 2)
@@ -56,7 +56,7 @@ export class UpdateHandler {
     const outcome =
       overuse === undefined
         ? await this.#replays.once(signature, () => apply().then(report))
-        : report(refusal(Rcode.SERVFAIL, overuse))
+        : report(updateRefusal(Rcode.SERVFAIL, overuse))
     this.#waiting.add(WAITING, keyName, -1)
     const response = composeResponse((packet[0]! << 8) | packet[1]!, request, tsig, outcome)
     return outcome?.isOutdated ? session.signLate(response, tsig) : session.sign(response)
@@ -67,19 +67,19 @@ export class UpdateHandler {
     key: TsigKey,
     signature: Pick<SignedUpdate, 'mac' | 'signedBy'>,
   ): Promise<UpdateOutcome> {
-    if ('malformed' in message) return refusal(Rcode.FORMERR, message.malformed)
-    const name = readZone(message)
+    if ('malformed' in message) return updateRefusal(Rcode.FORMERR, message.malformed)
+    const name = readUpdateZone(message)
     if ('rcode' in name) return name
     const { served } = this.#server
     const { zones, updates } = served.current.compiled.configuration
     const zone = formatName(name).toLowerCase()
     const isServed = zones.some(({ apex }) => apex.toLowerCase() === zone)
-    const rule = updates.find((one) => equalNames(one.apex, name) && isSameKey(one.key, key))
+    const rule = updates.find((candidate) => equalNames(candidate.apex, name) && isSameKey(candidate.key, key))
     if (rule === undefined) {
       if (isServed) return prohibited(`the key is not listed under "updates" of ${zone}`)
-      return refusal(Rcode.NOTAUTH, `${zone} is not a zone of this server`, InfoCode.NOT_AUTHORITATIVE)
+      return updateRefusal(Rcode.NOTAUTH, `${zone} is not a zone of this server`, InfoCode.NOT_AUTHORITATIVE)
     }
-    if (!isServed) return refusal(Rcode.SERVFAIL, `${zone} has not been transferred yet`, InfoCode.NOT_READY)
+    if (!isServed) return updateRefusal(Rcode.SERVFAIL, `${zone} has not been transferred yet`, InfoCode.NOT_READY)
     const update = readUpdate(name, message)
     if ('rcode' in update) return update
     const outside = checkZone(served, rule, update)

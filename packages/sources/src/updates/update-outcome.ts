@@ -14,17 +14,20 @@ export interface UpdateRefusal {
 export type UpdateOutcome = UpdateRefusal | undefined
 
 /** Makes the refusal of an update. */
-export function refusal(rcode: number, reason: string, infoCode: InfoCode = InfoCode.OTHER): UpdateRefusal {
+export function updateRefusal(rcode: number, reason: string, infoCode: InfoCode = InfoCode.OTHER): UpdateRefusal {
   return { rcode, infoCode, reason }
 }
 
 /** The refusal of something that the key may not do. */
 export function prohibited(reason: string): UpdateRefusal {
-  return refusal(Rcode.REFUSED, reason, InfoCode.PROHIBITED)
+  return updateRefusal(Rcode.REFUSED, reason, InfoCode.PROHIBITED)
 }
 
 /** The refusal of a message that was signed before the last change of what it would change. */
 export const OUTDATED: UpdateRefusal = {
-  ...refusal(Rcode.NOTAUTH, "the message was signed before a later update: check the client's clock and send it again"),
+  ...updateRefusal(
+    Rcode.NOTAUTH,
+    "the message was signed before a later update: check the client's clock and send it again",
+  ),
   isOutdated: true,
 }

@@ -9,19 +9,19 @@ const CHANGED = ZONE_WITH_COPY.replace('192.0.2.4', '192.0.2.5')
 test('servers with a common store use the same serial for the same content, however often each has changed', async () => {
   const clock = new TestClock()
   const memory = new SharedMemory()
-  const one = await openFixture(ZONE_WITH_COPY, { memory, clock })
+  const first = await openFixture(ZONE_WITH_COPY, { memory, clock })
   const other = await openFixture(ZONE_WITH_COPY, { memory, clock, name: 'ns2' })
   const serialOf = ({ served }: ServerFixture): number => served.current.compiled.copies[0]!.serial
-  const serials = [serialOf(one)]
+  const serials = [serialOf(first)]
   for (const config of [CHANGED, ZONE_WITH_COPY]) {
-    one.writeConfig(config)
-    await one.reloader.reload('api')
-    serials.push(serialOf(one))
+    first.writeConfig(config)
+    await first.reloader.reload('api')
+    serials.push(serialOf(first))
   }
   expect(serials).toEqual([...new Set(serials)].toSorted())
-  while (serialOf(other) !== serialOf(one)) await clock.advance(500)
-  expect(serialOf(one)).toBeGreaterThanOrEqual(serials.at(-1)!)
-  await one.close()
+  while (serialOf(other) !== serialOf(first)) await clock.advance(500)
+  expect(serialOf(first)).toBeGreaterThanOrEqual(serials.at(-1)!)
+  await first.close()
   await other.close()
 })
 

@@ -1,6 +1,6 @@
 import type { Server } from '@windrose/core'
 import { type Name, readName } from '@windrose/dns'
-import { type CompiledCopy, isOutdated } from '@windrose/snapshot'
+import { type CompiledCopy, isCopyOutdated } from '@windrose/snapshot'
 import { sourceAddress } from './source-address.ts'
 
 /** Notifies secondaries of changed zones. */
@@ -13,7 +13,7 @@ export function feedSecondaries({ host, served, answering, log }: Server): void 
     for (const copy of served.current.compiled.copies) {
       if (!served.current.snapshot.copies?.includes(copy)) continue
       // A copy that is being made again is not worth a transfer.
-      if (notified.get(copy.apex) === copy.serial || isOutdated(copy, served.runTimeRecords)) continue
+      if (notified.get(copy.apex) === copy.serial || isCopyOutdated(copy, served.runTimeRecords)) continue
       notified.set(copy.apex, copy.serial)
       for (const address of copy.notify) void notifyOne(copy, address)
     }

@@ -62,7 +62,7 @@ export class FollowedZones {
     this.#served = new Map(copies.map(({ file }) => [file, readSoaTimes(startOf(contents.get(file)))]))
     for (const [file, { secondary, transfer }] of this.#zones) {
       // Configurations are compiled again after each transfer, so compare by value.
-      if (transfers.some((one) => JSON.stringify(one) === JSON.stringify(transfer))) continue
+      if (transfers.some((configured) => JSON.stringify(configured) === JSON.stringify(transfer))) continue
       secondary.stop()
       this.#zones.delete(file)
     }

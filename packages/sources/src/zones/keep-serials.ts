@@ -2,7 +2,7 @@ import { dirname } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
 import type { Server } from '@windrose/core'
 import { fieldsOf } from '@windrose/fleet'
-import { readContents, readSerials, serialFor, serialsFile, type ZoneSerials } from '@windrose/snapshot'
+import { readNumberedContents, readSerials, serialFor, serialsFile, type ZoneSerials } from '@windrose/snapshot'
 import { SerialMemory, watchLosses } from './serial-memory.ts'
 
 /**
@@ -34,7 +34,7 @@ export function keepSerials(server: Server): void {
     const own = Object.fromEntries(copies.map(({ apex, hash, serial }) => [apex, { hash, serial }]))
     for (const [apex, content] of Object.entries(own)) {
       const reports = parts.flatMap(({ server: { key }, body }) =>
-        readContents(body, apex, now.seconds).map((one) => ({ ...one, isAlive: living.has(key) })),
+        readNumberedContents(body, apex, now.seconds).map((content) => ({ ...content, isAlive: living.has(key) })),
       )
       zones
         .getOrInsertComputed(apex, () => new SerialMemory({ own: content, others: [] }))
@@ -45,7 +45,9 @@ export function keepSerials(server: Server): void {
     if (!isDeepStrictEqual(own, published)) shared.publish(own, true)
     published = own
 
-    const next = Object.fromEntries([...zones].flatMap(([apex, zone]) => zone.known(now).map((one) => [apex, one])))
+    const next = Object.fromEntries(
+      [...zones].flatMap(([apex, zone]) => zone.known(now).map((serials) => [apex, serials])),
+    )
     const hasChanged = !isDeepStrictEqual(next, loader.serials.current)
     if (hasChanged || file.isFailing) file.save(next)
     if (!hasChanged) return

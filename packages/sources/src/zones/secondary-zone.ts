@@ -1,6 +1,6 @@
 import type { ReceivedZone } from '@windrose/answering'
 import type { Host } from '@windrose/core'
-import { isNewer, type Name, type SoaTimes } from '@windrose/dns'
+import { isNewerSerial, type Name, type SoaTimes } from '@windrose/dns'
 import type { ServerAddress } from '@windrose/dns-client'
 import type { TsigKey } from '@windrose/nameserver'
 import type { Cancel } from '@windrose/system'
@@ -82,7 +82,7 @@ export class SecondaryZone {
 
   /** Why a primary was not usable the last time; undefined if it was. */
   failureOf({ address, port }: ServerAddress): string | undefined {
-    return this.#failures.entries().find(([one]) => one.address === address && one.port === port)?.[1]
+    return this.#failures.entries().find(([primary]) => primary.address === address && primary.port === port)?.[1]
   }
 
   /** Whether no primary has answered for longer than the SOA's expire time (RFC 1035 3.3.13). */
@@ -166,7 +166,8 @@ export class SecondaryZone {
     this.#failures.delete(from)
     this.#answeredAt = this.#host.clock.wallMs()
     // Another primary may have sent a newer copy meanwhile.
-    const isOvertaken = forced === undefined && this.#received !== before && !isNewer(received.serial, this.#received!)
+    const isOvertaken =
+      forced === undefined && this.#received !== before && !isNewerSerial(received.serial, this.#received!)
     if (received.kind === 'new' && !isOvertaken) {
       this.#received = received.serial
       onZone({ from, serial: received.serial, text: received.text })

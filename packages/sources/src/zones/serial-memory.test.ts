@@ -1,24 +1,27 @@
 import { type NumberedContent, serialFor } from '@windrose/snapshot'
-import { type Heard, PATIENCE_MS, SerialMemory, watchLosses } from './serial-memory.ts'
+import { type HeardSerials, SERIAL_PATIENCE_MS, SerialMemory, watchLosses } from './serial-memory.ts'
 
 const NOW = 1_800_000_000
 const at = (hash: string, serial: number): NumberedContent => ({ hash, serial })
 const living = (hash: string, serial: number) => ({ hash, serial, isAlive: true })
 const lost = (hash: string, serial: number) => ({ hash, serial, isAlive: false })
 const moment = (livedMs: number) => ({ seconds: NOW + livedMs / 1000, livedMs })
-const QUIET: Heard = { reports: [], isInformed: true, isClockWrong: false }
+const QUIET: HeardSerials = { reports: [], isInformed: true, isClockWrong: false }
 const OWN = at('b', 7)
 
 /** Whether the content gets a new serial when the server has heard these things in turn, and the last one for a while. */
-function isRenumbered(heard: Partial<Heard>[], { isDoubted = false, forMs = PATIENCE_MS, own = OWN } = {}): boolean {
+function isRenumbered(
+  heard: Partial<HeardSerials>[],
+  { isDoubted = false, forMs = SERIAL_PATIENCE_MS, own = OWN } = {},
+): boolean {
   const memory = new SerialMemory({ own, others: [] })
   if (isDoubted) memory.doubtBefore(0)
-  for (const one of heard) memory.observe(own, { ...QUIET, ...one }, moment(0))
+  for (const news of heard) memory.observe(own, { ...QUIET, ...news }, moment(0))
   memory.observe(own, { ...QUIET, ...heard.at(-1) }, moment(forMs))
   return serialFor(own.hash, memory.known(moment(forMs))[0], NOW + 100) === NOW + 100
 }
 
-test.each<[string, Partial<Heard>[], boolean]>([
+test.each<[string, Partial<HeardSerials>[], boolean]>([
   ['a lost server gave out a greater one', [{ reports: [lost('c', 9)] }], true],
   ['that server has left the stores', [{ reports: [living('c', 9)] }, {}], true],
   ['that server is back from a backup', [{ reports: [living('c', 9)] }, { reports: [living('b', 7)] }], true],
@@ -34,7 +37,7 @@ test.each<[string, Partial<Heard>[], boolean]>([
 })
 
 test('a server that is missed for a moment does not cost a serial', () => {
-  expect(isRenumbered([{ reports: [lost('c', 9)] }], { forMs: PATIENCE_MS - 1 })).toBe(false)
+  expect(isRenumbered([{ reports: [lost('c', 9)] }], { forMs: SERIAL_PATIENCE_MS - 1 })).toBe(false)
 })
 
 test('a serial that may be from a backup is renewed, but not by a wrong clock, for older content, or if it is new', () => {
@@ -63,7 +66,7 @@ function play(seconds: number, contentOf: (server: number, second: number) => st
     const last = steps.at(-1)!
     const now = moment(ms)
     const next = memories.map((memory, i) => {
-      const reports = last.flatMap((one, j) => (i === j ? [] : { ...one, isAlive: true }))
+      const reports = last.flatMap((report, j) => (i === j ? [] : { ...report, isAlive: true }))
       memory.observe(last[i]!, { ...QUIET, reports }, now)
       const hash = contentOf(i, Math.floor(ms / 1000))
       return at(hash, serialFor(hash, memory.known(now)[0], now.seconds))

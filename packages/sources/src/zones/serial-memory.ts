@@ -1,7 +1,7 @@
 import { isPlausibleSerial, type KnownSerials, type NumberedContent } from '@windrose/snapshot'
 
 /** What a server has from the others about one zone. */
-export interface Heard {
+export interface HeardSerials {
   /** What each serves, or served when it was last heard. */
   readonly reports: readonly (NumberedContent & { readonly isAlive: boolean })[]
   /** False while this server cannot know who is alive. Its content may be old then, and must not displace other content. */
@@ -43,11 +43,11 @@ export class SerialMemory {
   }
 
   /** Takes what this server and the others serve now. */
-  observe(own: NumberedContent, heard: Heard, now: Moment): void {
+  observe(own: NumberedContent, heard: HeardSerials, now: Moment): void {
     const all = [this.#own, ...this.#others, ...heard.reports.map(({ hash, serial }) => ({ hash, serial }))]
-    const distinct = new Map(all.map((one) => [keyOf(one), one]))
-    distinct.delete(keyOf(own))
-    if (keyOf(own) !== keyOf(this.#own)) this.#overtakenMs = undefined
+    const distinct = new Map(all.map((content) => [contentKey(content), content]))
+    distinct.delete(contentKey(own))
+    if (contentKey(own) !== contentKey(this.#own)) this.#overtakenMs = undefined
     this.#own = own
     this.#others = [...distinct.values()].sort(greatestFirst).slice(0, KEPT_MAX)
     const doubtedSeconds = now.seconds - (now.livedMs - (this.#doubtedMs ?? Number.NEGATIVE_INFINITY)) / 1000
@@ -58,14 +58,14 @@ export class SerialMemory {
   /** For `serialFor`. Empty while the own serial is far ahead of the clock, so that the next compilation goes back to the clock. */
   known(now: Moment): readonly KnownSerials[] {
     if (!isPlausibleSerial(this.#own.serial, now.seconds)) return []
-    const isOvertaken = now.livedMs - (this.#overtakenMs ?? now.livedMs) >= PATIENCE_MS
+    const isOvertaken = now.livedMs - (this.#overtakenMs ?? now.livedMs) >= SERIAL_PATIENCE_MS
     return [{ own: this.#own, others: this.#plausible(now), ...(isOvertaken && { isOvertaken }) }]
   }
 
-  #isOvertaken({ reports, isInformed, isClockWrong }: Heard, now: Moment): boolean {
+  #isOvertaken({ reports, isInformed, isClockWrong }: HeardSerials, now: Moment): boolean {
     const own = this.#own
     const living = [own, ...reports.filter(({ isAlive }) => isAlive)].sort(greatestFirst)
-    if (!isInformed || keyOf(living[0]!) !== keyOf(own)) return false
+    if (!isInformed || contentKey(living[0]!) !== contentKey(own)) return false
     // A mere doubt is not worth a serial from a wrong clock.
     if (this.#doubtedMs !== undefined && !isClockWrong) return true
     return this.#plausible(now).some(({ hash, serial }) => hash !== own.hash && serial >= own.serial)
@@ -94,9 +94,9 @@ const DAY_MS = 86_400_000
 /** A server that lags by a few changes can still take their serials. */
 const KEPT_MAX = 8
 /** For how long a serial may stay overtaken. That is longer than a server needs to restart, to catch up, or to notice a wrong clock. */
-export const PATIENCE_MS = 10_000
+export const SERIAL_PATIENCE_MS = 10_000
 
-function keyOf({ hash, serial }: NumberedContent): string {
+function contentKey({ hash, serial }: NumberedContent): string {
   return `${serial} ${hash}`
 }
 

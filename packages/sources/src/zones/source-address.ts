@@ -1,5 +1,5 @@
-import { isLoopback } from '@windrose/core'
-import { isWildcard, type SocketAddress } from '@windrose/ip'
+import { isLoopbackAddress } from '@windrose/core'
+import { isUnspecifiedAddress, type SocketAddress } from '@windrose/ip'
 
 /** The first listen address from which `to` can be reached; undefined leaves the choice to the system. */
 export function sourceAddress(
@@ -8,6 +8,6 @@ export function sourceAddress(
 ): string | undefined {
   const wanted = to.address.includes(':') ? 6 : 4
   const isUsable = (address: string): boolean =>
-    !isWildcard(address) && (!isLoopback(address) || isLoopback(to.address))
+    !isUnspecifiedAddress(address) && (!isLoopbackAddress(address) || isLoopbackAddress(to.address))
   return listen.find(({ address, family }) => family === wanted && isUsable(address))?.address
 }

@@ -4,8 +4,8 @@ import { tieBreakHash } from '../policies/tie-break.ts'
 import { BUCKETS, packBuckets, shiftTo } from './client-bucket.ts'
 import { deal } from './deal.ts'
 import type { Spread } from './fill-buckets.ts'
+import { memoizedAppendix } from './memoized-spreads.ts'
 import { mergeVariants, numberBuckets } from './mix.ts'
-import { rememberedAppendix } from './remembered-spreads.ts'
 import { variantKey } from './variants.ts'
 
 /** What is appended to the answers of a spread. */
@@ -23,7 +23,7 @@ export interface Appendix {
 export function append(base: Spread, { byClient, wanted, join, madeOf }: Appendix): Spread {
   if (byClient) {
     const lists = wanted.flatMap((spreads) => [spreads.length, ...spreads.map(({ variants }) => variants)])
-    return rememberedAppendix([...madeOf, ...lists], () => appendByClient(base, wanted, join))
+    return memoizedAppendix([...madeOf, ...lists], () => appendByClient(base, wanted, join))
   }
   const hands = base.variants.map(({ share }, i) => ({ share, lists: wanted[i]!.map(({ variants }) => variants) }))
   const variants = deal(hands).map(({ hand, items, share }) => ({ ...items.reduce(join, base.variants[hand]!), share }))

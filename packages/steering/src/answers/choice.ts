@@ -5,7 +5,7 @@ import type { Tier } from '../policies/tier.ts'
 import type { Endpoint } from '../service.ts'
 
 /** The endpoints that serve, the tier they come from, and why. */
-export interface Choice extends Members {
+export interface Choice extends TierMembers {
   readonly basis: Basis
   /** Index of the tier; -1 when no tier has an endpoint that may be served. */
   readonly tier: number
@@ -16,7 +16,7 @@ export interface Choice extends Members {
 }
 
 /** What one tier serves on a given basis. */
-export interface Members {
+export interface TierMembers {
   /** Its endpoints, in the order of the file. */
   readonly endpoints: readonly Endpoint[]
   readonly nested: readonly NestedDecision[]
@@ -74,13 +74,13 @@ function chooseBest(tiers: readonly Tier[]): Choice {
 }
 
 /** What another tier would serve on the same basis; nothing if the basis does not apply to it. */
-export function serveAlike({ level }: Choice, tier: Tier): Members {
+export function serveAlike({ level }: Choice, tier: Tier): TierMembers {
   const found = LEVELS[level]
   return (found && serveLevel(found, tier)) ?? { endpoints: [], nested: [] }
 }
 
 /** What a tier serves on the best basis, `up`; undefined if it has nothing there. */
-export function serveUp(tier: Tier): Members | undefined {
+export function serveUp(tier: Tier): TierMembers | undefined {
   return serveLevel(UP, tier)
 }
 
@@ -97,9 +97,9 @@ interface Level {
 }
 
 /** Position of the best basis on which a pool serves: 0 is the best, LEVELS.length means that all of it is forced down. */
-export function levelOf(state: PoolState): number {
+export function servingLevel(state: PoolState): number {
   if (state.condition === 'ok') return 0
-  const level = LEVELS.findIndex((one) => serveLevel(one, [state]) !== undefined)
+  const level = LEVELS.findIndex((candidate) => serveLevel(candidate, [state]) !== undefined)
   return level < 0 ? LEVELS.length : level
 }
 
@@ -109,11 +109,11 @@ export function chooseLevel(choice: Choice, level: number): Choice {
 }
 
 /** What a tier serves at one level; undefined if its basis does not apply. */
-function serveLevel(level: Level, tier: Tier): Members | undefined {
+function serveLevel(level: Level, tier: Tier): TierMembers | undefined {
   // For a single pool this must stay the same list object: answers are cached by it.
   const endpoints = tier.length === 1 ? level.serve(tier[0]!) : tier.flatMap(level.serve)
-  const nested = tier.flatMap(({ nested: one, condition }) =>
-    one !== undefined && (level === UP ? condition === 'ok' : servesNested(level, one.decision)) ? one : [],
+  const nested = tier.flatMap(({ nested: inner, condition }) =>
+    inner !== undefined && (level === UP ? condition === 'ok' : servesNested(level, inner.decision)) ? inner : [],
   )
   const serves = endpoints.length > 0 || nested.length > 0
   return serves ? { endpoints, nested: nested.filter(({ decision }) => decision.variants.length > 0) } : undefined

@@ -140,11 +140,13 @@ describe('the buckets', () => {
   const mixed = (count: number): Endpoint[] => endpoints(Array.from({ length: count }, (_, i) => 1 + (i % 4)))
 
   test('every one of 1,000 endpoints has its share of the fine buckets, also beside one with half of the weight', () => {
-    const list = mixed(1000).map((one) => (one.index === 0 ? { ...one, weight: 2499 } : one))
+    const list = mixed(1000).map((endpoint) => (endpoint.index === 0 ? { ...endpoint, weight: 2499 } : endpoint))
     const counts = new Uint32Array(list.length)
     for (const index of firstsOf(list)) counts[index]!++
     const due = ({ weight }: Endpoint): number => (FINE_BUCKETS * weight) / 4998
-    expect(list.filter((one) => Math.abs(counts[one.index]! - due(one)) > 4 * Math.sqrt(due(one)))).toEqual([])
+    expect(
+      list.filter((endpoint) => Math.abs(counts[endpoint.index]! - due(endpoint)) > 4 * Math.sqrt(due(endpoint))),
+    ).toEqual([])
   })
 
   test.each([
@@ -182,9 +184,9 @@ describe('the buckets', () => {
   })
 
   test('there are no buckets if there is nothing to choose', () => {
-    const [one, two] = endpoints([1, 1])
-    expect(fillBuckets('web', [one!], 1, [one!, two!])).toEqual({
-      variants: [{ endpoints: [one], share: 1 }],
+    const [first, second] = endpoints([1, 1])
+    expect(fillBuckets('web', [first!], 1, [first!, second!])).toEqual({
+      variants: [{ endpoints: [first], share: 1 }],
       buckets: undefined,
     })
     expect(fillBuckets('web', [], 1, [])).toEqual({ variants: [], buckets: undefined })

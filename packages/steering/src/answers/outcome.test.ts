@@ -5,7 +5,7 @@ import type { Endpoint } from '../service.ts'
 import { anyClient, anyFixture } from '../testing/fixtures.ts'
 import { closeCircle, turnCircle } from './circle.ts'
 import { BUCKETS } from './client-bucket.ts'
-import { type Move, movesBetween, NOBODY, type Outcome, outcomeOf } from './outcome.ts'
+import { type ClientMove, type DecisionOutcome, movesBetween, NOBODY, outcomeOfDecision } from './outcome.ts'
 
 const endpoint = (index: number): Endpoint => ({
   index,
@@ -37,8 +37,10 @@ function decision(
 
 /** Two endpoints for each site. */
 const siteOf = ({ index }: Endpoint): number => index >> 1
-const outcome = (...parts: Parameters<typeof decision>): Outcome => outcomeOf(decision(...parts), siteOf)
-const format = (moves: readonly Move[]): string[] => moves.map(({ from, to, share }) => `${from}>${to} ${share}`).sort()
+const outcome = (...parts: Parameters<typeof decision>): DecisionOutcome =>
+  outcomeOfDecision(decision(...parts), siteOf)
+const format = (moves: readonly ClientMove[]): string[] =>
+  moves.map(({ from, to, share }) => `${from}>${to} ${share}`).sort()
 
 describe('an outcome', () => {
   test('the clients of an answer count evenly for its addresses, in whatever order they are', () => {
@@ -58,11 +60,11 @@ describe('an outcome', () => {
   test('an answer of a whole circle counts for all its addresses, and not only for those that are listed', () => {
     const circle = closeCircle(Array.from({ length: 100 }, (_, i) => endpoint(i < 75 ? 0 : 2)))
     const variants = [{ ...turnCircle(circle, 0), share: 1 }]
-    expect([...outcomeOf({ ...decision([]), variants }, siteOf).shares.values()]).toEqual([0.75, 0.25])
+    expect([...outcomeOfDecision({ ...decision([]), variants }, siteOf).shares.values()]).toEqual([0.75, 0.25])
   })
 
   test('an endpoint without an address takes no clients from the others of its answer', () => {
-    const { shares } = outcomeOf(decision([[1, 0, 2]]), ({ index }) => (index === 0 ? NOBODY : 1))
+    const { shares } = outcomeOfDecision(decision([[1, 0, 2]]), ({ index }) => (index === 0 ? NOBODY : 1))
     expect([...shares]).toEqual([[1, 1]])
   })
 
@@ -130,15 +132,15 @@ describe('moves', () => {
       [0.5, 0],
       [0.5, 2],
     ] as const
-    const one = outcome(halves, [0, 1])
+    const first = outcome(halves, [0, 1])
     const other = outcome(halves, [1, 0])
-    expect(format(movesBetween(one, other, true))).toEqual(['0>1 0.5', '1>0 0.5'])
-    expect(format(movesBetween(one, one, true))).toEqual(['0>0 0.5', '1>1 0.5'])
-    expect(format(movesBetween(one, other, false))).toEqual(['0>0 0.5', '1>1 0.5'])
+    expect(format(movesBetween(first, other, true))).toEqual(['0>1 0.5', '1>0 0.5'])
+    expect(format(movesBetween(first, first, true))).toEqual(['0>0 0.5', '1>1 0.5'])
+    expect(format(movesBetween(first, other, false))).toEqual(['0>0 0.5', '1>1 0.5'])
   })
 
   test('a bucket that changes one of its two addresses moves half of its clients', () => {
-    const [one, other] = [2, 6].map((second) =>
+    const [first, other] = [2, 6].map((second) =>
       outcome(
         [
           [0.5, 0, second],
@@ -147,7 +149,7 @@ describe('moves', () => {
         [0, 1],
       ),
     )
-    expect(format(movesBetween(one, other, true))).toEqual(['0>0 0.25', '1>3 0.25', '2>2 0.5'])
+    expect(format(movesBetween(first, other, true))).toEqual(['0>0 0.25', '1>3 0.25', '2>2 0.5'])
   })
 
   test('for any two decisions the moves add up to the shares, and as many clients as possible stay', async () => {
@@ -163,8 +165,8 @@ describe('moves', () => {
         fc.nat(2),
         (fixtures, client, first, second) => {
           const [before, after] = [fixtures[first]!, fixtures[second]!].map(({ service, health }) =>
-            outcomeOf(decide(service, 'ipv4', client, health), siteOf),
-          ) as [Outcome, Outcome]
+            outcomeOfDecision(decide(service, 'ipv4', client, health), siteOf),
+          ) as [DecisionOutcome, DecisionOutcome]
           const moves = movesBetween(before, after, true)
           expectShares(
             sum(moves, ({ from }) => from),
@@ -189,9 +191,9 @@ describe('moves', () => {
   })
 })
 
-function sum(moves: readonly Move[], keyOf: (move: Move) => number): Map<number, number> {
+function sum(moves: readonly ClientMove[], groupOf: (move: ClientMove) => number): Map<number, number> {
   const sums = new Map<number, number>()
-  for (const move of moves) sums.set(keyOf(move), (sums.get(keyOf(move)) ?? 0) + move.share)
+  for (const move of moves) sums.set(groupOf(move), (sums.get(groupOf(move)) ?? 0) + move.share)
   return sums
 }
 

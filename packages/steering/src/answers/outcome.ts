@@ -13,7 +13,7 @@ type Shares = ReadonlyMap<number, number>
  *
  * Resolvers shuffle an answer, so its clients count evenly for its addresses. The counters of answers are split in the same way.
  */
-export interface Outcome {
+export interface DecisionOutcome {
   readonly shares: Shares
   /**
    * The shares of each bucket, only if clients of different buckets are sent to different groups. The table has a position in `splits` for
@@ -23,7 +23,10 @@ export interface Outcome {
 }
 
 /** Where a decision sends its clients. `groupOf` returns NOBODY for an endpoint that adds no address to an answer. */
-export function outcomeOf({ variants, buckets }: Decision, groupOf: (endpoint: Endpoint) => number): Outcome {
+export function outcomeOfDecision(
+  { variants, buckets }: Decision,
+  groupOf: (endpoint: Endpoint) => number,
+): DecisionOutcome {
   if (variants.length === 0) return { shares: splitAnswer([], groupOf), buckets: undefined }
   const splits: Shares[] = []
   const known = new Map<number | string | Circle, number>()
@@ -48,7 +51,10 @@ export function outcomeOf({ variants, buckets }: Decision, groupOf: (endpoint: E
 }
 
 /** The outcome for clients that are known to get this variant. */
-export function outcomeOfVariant({ endpoints, turn }: Variant, groupOf: (endpoint: Endpoint) => number): Outcome {
+export function outcomeOfVariant(
+  { endpoints, turn }: Variant,
+  groupOf: (endpoint: Endpoint) => number,
+): DecisionOutcome {
   return { shares: splitAnswer(turn?.circle.endpoints ?? endpoints, groupOf), buckets: undefined }
 }
 
@@ -62,7 +68,7 @@ function splitAnswer(endpoints: readonly Endpoint[], groupOf: (endpoint: Endpoin
 }
 
 /** Clients that are in one group before a change and in another one after it. Clients that stay are moves to their own group. */
-export interface Move {
+export interface ClientMove {
   readonly from: number
   readonly to: number
   /** Their share of all clients of the decision, 0 to 1. The shares of all moves sum to 1. */
@@ -76,19 +82,23 @@ export interface Move {
  * loses goes to the groups that gain, in proportion to their gain. If both outcomes have buckets, this holds for each bucket alone.
  * `sameBuckets` states whether a client is in the same bucket before and after: buckets depend on the service's name.
  */
-export function movesBetween(before: Outcome, after: Outcome, sameBuckets: boolean): readonly Move[] {
+export function movesBetween(
+  before: DecisionOutcome,
+  after: DecisionOutcome,
+  sameBuckets: boolean,
+): readonly ClientMove[] {
   if (sameBuckets && before.buckets !== undefined && after.buckets !== undefined) {
     return moveBuckets(before.buckets, after.buckets)
   }
   return moveShares(before.shares, after.shares)
 }
 
-type Buckets = NonNullable<Outcome['buckets']>
+type Buckets = NonNullable<DecisionOutcome['buckets']>
 
 function moveBuckets(
   { table: before, splits: were }: Buckets,
   { table: after, splits: are }: Buckets,
-): readonly Move[] {
+): readonly ClientMove[] {
   const counts = new Map<number, Map<number, number>>()
   const size = Math.max(before.length, after.length)
   for (let bucket = 0; bucket < size; bucket++) {
@@ -97,7 +107,7 @@ function moveBuckets(
     const row = counts.getOrInsertComputed(from, () => new Map())
     row.set(to, (row.get(to) ?? 0) + 1)
   }
-  const moves = new Map<string, Move>()
+  const moves = new Map<string, ClientMove>()
   for (const [was, row] of counts) {
     for (const [is, count] of row) {
       for (const { from, to, share } of moveShares(were[was]!, are[is]!)) {
@@ -109,8 +119,8 @@ function moveBuckets(
   return [...moves.values()]
 }
 
-function moveShares(before: Shares, after: Shares): readonly Move[] {
-  const moves: Move[] = []
+function moveShares(before: Shares, after: Shares): readonly ClientMove[] {
+  const moves: ClientMove[] = []
   const losses: [group: number, share: number][] = []
   for (const [group, share] of before) {
     const stays = Math.min(share, after.get(group) ?? 0)

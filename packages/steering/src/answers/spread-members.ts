@@ -3,13 +3,13 @@ import { sumWeights } from '../health/pool-state.ts'
 import { orderByTieBreak, tieBreakHash } from '../policies/tie-break.ts'
 import type { Tier } from '../policies/tier.ts'
 import type { DrawKind, Endpoint, Service } from '../service.ts'
-import type { Members } from './choice.ts'
+import type { TierMembers } from './choice.ts'
 import { closeCircle, turnCircle } from './circle.ts'
 import { BUCKETS } from './client-bucket.ts'
 import type { Spread } from './fill-buckets.ts'
 import { groupPositions } from './group-targets.ts'
+import { memoizedBuckets, memoizedSpread } from './memoized-spreads.ts'
 import { type MixPart, mixByClient, mixByDraw } from './mix.ts'
-import { rememberedBuckets, rememberedSpread } from './remembered-spreads.ts'
 import { rankRow } from './rendezvous.ts'
 import { buildVariants, mergeTargets } from './variants.ts'
 
@@ -26,13 +26,13 @@ export interface SpreadRule {
  * The answers that the members of a tier give: its own endpoints by the policy's draw, and nested services by their own
  * decisions. Weights decide between the endpoints and each nested service.
  */
-export function spreadMembers(rule: SpreadRule, members: Members, tier: Tier): Spread {
+export function spreadMembers(rule: SpreadRule, members: TierMembers, tier: Tier): Spread {
   const isWorthKeeping = tier.length === 1 || members.endpoints.length > FEW
   if (!isWorthKeeping || members.nested.length > 0 || rule.byClient) return spreadAll(rule, members, tier)
   const { draw, answers = rule.service.answers } = rule
   const { endpoints } = members
   const { candidates } = tier[0]!
-  return rememberedSpread({ draw, answers, endpoints, candidates }, () => spreadAll(rule, members, tier))
+  return memoizedSpread({ draw, answers, endpoints, candidates }, () => spreadAll(rule, members, tier))
 }
 
 /** At most `count` of these endpoints of a tier, to follow other addresses in an answer. Names cannot follow. */
@@ -47,7 +47,7 @@ export function spreadFollowers(rule: SpreadRule, endpoints: readonly Endpoint[]
   return spreadEndpoints({ ...rule, draw: rule.draw === 'all' ? 'weighted' : rule.draw, answers: count }, own, tier)
 }
 
-function spreadAll(rule: SpreadRule, members: Members, tier: Tier): Spread {
+function spreadAll(rule: SpreadRule, members: TierMembers, tier: Tier): Spread {
   const own = orderByTieBreak(rule.service.name, foldAliases(members.endpoints))
   const total = sumWeights(own) + members.nested.reduce((sum, { weight }) => sum + weight, 0)
   const parts: MixPart[] = []
@@ -78,7 +78,7 @@ function spreadEndpoints(
   const answers = draw === 'all' ? Number.POSITIVE_INFINITY : max
   const candidates = foldAliases(tier.flatMap((state) => state.candidates))
   const spread = byClient
-    ? rememberedBuckets(service, endpoints, answers, candidates)
+    ? memoizedBuckets(service, endpoints, answers, candidates)
     : { variants: buildVariants(endpoints, answers), buckets: undefined }
   if (!isAlike) return spread
   const byIndex = new Map(own.map((endpoint) => [endpoint.index, endpoint]))

@@ -1,7 +1,7 @@
 import type { HealthTable } from '../health/health-table.ts'
 import { healthOf } from '../health/health-table.ts'
 import type { PoolState } from '../health/pool-state.ts'
-import { allOf } from '../health/sort-by-health.ts'
+import { endpointsByRank } from '../health/sort-by-health.ts'
 import type { Tier } from '../policies/tier.ts'
 import type { Endpoint, Service } from '../service.ts'
 import type { Choice } from './choice.ts'
@@ -86,8 +86,8 @@ export function listConsulted(choice: Choice, tiers: readonly Tier[], lastTier: 
   const asksStandby = choice.basis !== 'up' && choice.basis !== 'panic'
   const asksDrained = asksStandby && !['standby', 'flapping', 'unknown'].includes(choice.basis)
   return reached.flat().map((state) => {
-    const drained = asksDrained ? allOf(state.drained) : []
-    const standby = asksStandby ? allOf(state.standby) : []
+    const drained = asksDrained ? endpointsByRank(state.drained) : []
+    const standby = asksStandby ? endpointsByRank(state.standby) : []
     return { state, byChecks: [...state.considered, ...state.forcedDown, ...standby, ...drained] }
   })
 }
@@ -112,7 +112,7 @@ export function listWithIpv6(
 }
 
 /** The lifetime of two decisions together: the shorter TTL, and the earlier end. */
-export function shorterLifetime(one: Lifetime, other: Lifetime): Lifetime {
-  const { ttl, stability, first } = one.ttl <= other.ttl ? one : other
-  return { ttl, stability, first, validUntil: Math.min(one.validUntil, other.validUntil) }
+export function shorterLifetime(a: Lifetime, b: Lifetime): Lifetime {
+  const { ttl, stability, first } = a.ttl <= b.ttl ? a : b
+  return { ttl, stability, first, validUntil: Math.min(a.validUntil, b.validUntil) }
 }

@@ -106,7 +106,7 @@ describe('buildVariants', () => {
       fc.property(anyPool, anyAnswers, fc.nat(30), (weights, answers, groups) => {
         expectFirstByWeight(endpoints(weights), answers)
         expectFirstByWeight(
-          endpoints(weights).map((one) => ({ ...one, group: one.index % (groups + 1) })),
+          endpoints(weights).map((endpoint) => ({ ...endpoint, group: endpoint.index % (groups + 1) })),
           answers,
         )
       }),

@@ -34,7 +34,7 @@ export function buildVariants(endpoints: readonly Endpoint[], answers: number): 
     const sum = weights.reduce((total, weight) => total + weight, 0)
     return weights.map((weight, first) => ({ ...turnCircle(circle, first), share: weight / sum }))
   }
-  const turned = rememberedSets(weights, size)
+  const turned = memoizedSets(weights, size)
   if (groups.length === targets.length) {
     return turned.map(({ members, share }) => ({
       endpoints: members.map((member) => targets[member]!.endpoint),
@@ -60,8 +60,8 @@ export function buildVariants(endpoints: readonly Endpoint[], answers: number): 
  * Memoizes `turnSets` for small pools with equal weights, which most pools are. Their sets depend only on their size, which a source
  * changes all the time.
  */
-function rememberedSets(weights: readonly number[], size: number): readonly SampledSet[] {
-  const isSmall = size <= REMEMBERED_SIZE_MAX && weights.length <= FEW
+function memoizedSets(weights: readonly number[], size: number): readonly SampledSet[] {
+  const isSmall = size <= MEMOIZED_SIZE_MAX && weights.length <= FEW
   if (!isSmall || weights.some((weight) => weight !== weights[0])) return turnSets(weights, size)
   const key = `${weights.length} ${weights[0]} ${size}`
   if (evenSets.size >= REMEMBERED_MAX) evenSets.clear()
@@ -70,7 +70,7 @@ function rememberedSets(weights: readonly number[], size: number): readonly Samp
 }
 
 /** The largest answer whose sets are memoized. Together these take about a megabyte. */
-const REMEMBERED_SIZE_MAX = 8
+const MEMOIZED_SIZE_MAX = 8
 const REMEMBERED_MAX = 128
 const evenSets = new Map<string, readonly SampledSet[]>()
 

@@ -1,7 +1,7 @@
 import type { PoolState } from '../health/pool-state.ts'
 import { countNeverUp } from '../health/sort-by-health.ts'
 import type { Tier } from '../policies/tier.ts'
-import { type Choice, chooseEndpoints, levelOf, serveAlike } from './choice.ts'
+import { type Choice, chooseEndpoints, serveAlike, servingLevel } from './choice.ts'
 
 /** The choice of a site for both families, as IPv4 sees it. */
 export interface SiteChoice {
@@ -46,7 +46,7 @@ function levelsOf(tiers: readonly Tier[], ipv6: readonly PoolState[]): ReadonlyM
   const positions = new Set(tiers.flatMap((tier) => tier.map(({ position }) => position)))
   return new Map(
     ipv6.flatMap((state) =>
-      positions.has(state.position) && !isAbsent(state) ? [[state.position, levelOf(state)]] : [],
+      positions.has(state.position) && !isAbsent(state) ? [[state.position, servingLevel(state)]] : [],
     ),
   )
 }

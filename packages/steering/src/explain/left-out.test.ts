@@ -34,7 +34,7 @@ test('every endpoint of the family is either in an answer or left out, exactly o
       expect(linesOf).toEqual(all)
       const isTrue = ({ endpoint, reason }: LeftOut): boolean =>
         isReason(reason.replace(/^(service-\d+: )+/, ''), endpoint, healthOf(health, endpoint.index, client.view))
-      expect(leftOut.filter((one) => !isTrue(one))).toEqual([])
+      expect(leftOut.filter((omitted) => !isTrue(omitted))).toEqual([])
     }),
     { numRuns: 1500 },
   )
@@ -72,7 +72,7 @@ test.each([
   ['D w0', undefined],
 ])('the endpoint %s is left out with the state %s', (text, state) => {
   const { service, health } = fixture({ a: [text, 'U'] }, { panic: 0 })
-  expect(decide(service, 'ipv4', UNPLACED, health).leftOut.map((one) => one.state)).toEqual([state])
+  expect(decide(service, 'ipv4', UNPLACED, health).leftOut.map((omitted) => omitted.state)).toEqual([state])
 })
 
 describe('what is left out', () => {
@@ -142,7 +142,7 @@ test.each(['U', 'D', '!D', '~U', '+U', '?', 'U g1'])(
         { answers: 8 },
       )
       let steps = 0
-      const counted = (endpoint) => new Proxy(endpoint, { get: (one, key) => ++steps && one[key] })
+      const counted = (endpoint) => new Proxy(endpoint, { get: (target, key) => ++steps && target[key] })
       const pools = made.service.pools.map((pool) => ({ ...pool, endpoints: pool.endpoints.map(counted) }))
       const originals = ['includes', 'indexOf', Symbol.iterator].map((key) => [key, Array.prototype[key]])
       for (const [key, original] of originals) {

@@ -7,7 +7,7 @@ import { healthOf } from '../health/health-table.ts'
 import { type PoolState, servesFamily } from '../health/pool-state.ts'
 import { getsNothing } from '../policies/geo.ts'
 import type { Endpoint, Family, Pool, Service } from '../service.ts'
-import type { Findings, SteeringQuestion } from './trace.ts'
+import type { StageResults, SteeringQuestion } from './trace.ts'
 import { describeCell, listSites, nameThreshold } from './trace-pools.ts'
 import { listTexts } from './trace-text.ts'
 
@@ -19,7 +19,7 @@ type Reason = Omit<LeftOut, 'endpoint'>
  */
 export function listLeftOut(
   question: SteeringQuestion,
-  findings: Findings,
+  findings: StageResults,
   decideNested: (service: Service) => Decision,
 ): readonly LeftOut[] {
   const reasons = new Reasons(question, findings)
@@ -66,7 +66,7 @@ function endpointsWithin(pool: Pool, family: Family): readonly Endpoint[] {
 /** Finds out why an endpoint is in no answer: the first stage that excludes it. */
 class Reasons {
   readonly #question: SteeringQuestion
-  readonly #findings: Findings
+  readonly #findings: StageResults
   /** The tier of each pool, by pool position. */
   readonly #tierOf: ReadonlyMap<number, number>
   /** By tier: the endpoints and services that it would serve on the chosen basis. */
@@ -77,7 +77,7 @@ class Reasons {
   readonly #byGroup = new Map<number | undefined, Endpoint>()
   readonly #sets = new Map<readonly Endpoint[], ReadonlySet<Endpoint>>()
 
-  constructor(question: SteeringQuestion, findings: Findings) {
+  constructor(question: SteeringQuestion, findings: StageResults) {
     this.#question = question
     this.#findings = findings
     const { plan, choice, outcome } = findings

@@ -14,7 +14,7 @@ import {
 import type { HealthTable } from '../health/health-table.ts'
 import { healthOf } from '../health/health-table.ts'
 import { isTooFew, type PoolState, servesFamily, sumWeights } from '../health/pool-state.ts'
-import { allOf, countNeverUp } from '../health/sort-by-health.ts'
+import { countNeverUp, endpointsByRank } from '../health/sort-by-health.ts'
 import type { ThinPools } from '../pools/thin-pools.ts'
 import type { Endpoint, Family, Pool, Service } from '../service.ts'
 import { listLabels, listTexts } from './trace-text.ts'
@@ -29,7 +29,10 @@ export function traceCandidates(service: Service, family: Family): readonly Trac
     }
     const endpoints = pool.endpoints.filter((endpoint) => servesFamily(endpoint, family))
     const text = endpoints.length === 0 ? `no ${FAMILIES[family]} endpoint` : listLabels(endpoints)
-    return [text, ...formatSources(endpoints)].map((one) => ({ stage: 'candidates', text: `${pool.siteName}: ${one}` }))
+    return [text, ...formatSources(endpoints)].map((line) => ({
+      stage: 'candidates',
+      text: `${pool.siteName}: ${line}`,
+    }))
   })
 }
 
@@ -72,7 +75,7 @@ export function traceEligible(pools: readonly PoolState[], view: number, health:
       const text = `${state.pool.siteName}: ${state.nested.service.name} answers from endpoints in the state "${state.nested.decision.basis}"`
       return [{ stage: 'eligible', text }]
     }
-    const onStandby = allOf(state.standby)
+    const onStandby = endpointsByRank(state.standby)
     const inService = state.considered.length
     const counts = inService === 0 ? 'no endpoint in service' : `${state.inService.up.length} of ${inService} up`
     const groups = new Map<string, Endpoint[]>()
@@ -199,7 +202,7 @@ function explainCondition(
 ): string {
   const up = [...inService.up, ...inService.passive]
   const well = inService.passive.length === 0 ? 'up' : 'up or passive'
-  const known = allOf({ ...inService, unknown: [], living: [], responding: [], neverUp: [] })
+  const known = endpointsByRank({ ...inService, unknown: [], living: [], responding: [], neverUp: [] })
   switch (condition) {
     case 'ok':
       return `has too few endpoints of the other address family up: ${fate}`
@@ -216,7 +219,7 @@ function explainCondition(
     case 'unsure':
       if (nested?.decision.basis === 'flapping')
         return `is service ${nested.service.name}, which is flapping: it ranks below every pool with an endpoint up`
-      if (allOf(inService).length === countNeverUp(inService))
+      if (endpointsByRank(inService).length === countNeverUp(inService))
         return 'has only endpoints that have failed every probe: it ranks last'
       return 'has no endpoint up, but not all are down: it ranks below every pool with an endpoint up'
     case 'down':

@@ -42,7 +42,7 @@ export interface SteeringQuestion extends Pick<PoolQuestion, 'carrying'> {
 }
 
 /** What each stage of a decision has found. The answers and the trace are both made from it. */
-export interface Findings {
+export interface StageResults {
   readonly pools: readonly PoolState[]
   readonly plan: Tiers
   readonly choice: Choice
@@ -53,7 +53,7 @@ export interface Findings {
   /** The pools below `panic` that keep some of their clients. The other findings are about the clients that leave them. */
   readonly thin: readonly ThinPools[]
   /** If IPv6 follows IPv4 to its sites: the findings for IPv4. */
-  readonly lead?: Findings
+  readonly lead?: StageResults
   /** Endpoints of the other family that clients also need at the serving sites. */
   readonly witnesses?: readonly Endpoint[]
   /** If IPv6 is decided separately although there is IPv4: the basis on which IPv4 is served. */
@@ -74,7 +74,7 @@ export type BareDecision = Omit<Decision, 'level' | 'trace' | 'leftOut'>
 /** The explanation of a decision: every stage in order, in sentences, from the values that the decision was made from. */
 export function writeTrace(
   question: SteeringQuestion,
-  findings: Findings,
+  findings: StageResults,
   decideNested: (service: Service) => Decision,
 ): readonly TraceLine[] {
   const { service, family, client, health } = question
@@ -93,7 +93,7 @@ export function writeTrace(
   ]
 }
 
-function traceClient({ service, client, health }: SteeringQuestion, { plan }: Findings): TraceLine[] {
+function traceClient({ service, client, health }: SteeringQuestion, { plan }: StageResults): TraceLine[] {
   const sites = client.sites.map((site) => service.pools.find((pool) => pool.site === site)?.siteName ?? `site ${site}`)
   const rest = client.others === undefined ? "the configuration's order" : 'the others by their distance from the first'
   const order = sites.length === 0 ? rest : `${listTexts(sites)}, then ${rest}`
@@ -124,7 +124,7 @@ function formatView(view: number, vantages: readonly string[]): string {
     : `health is judged as vantage ${vantage} sees it`
 }
 
-function traceTiers(service: Service, findings: Findings): TraceLine[] {
+function traceTiers(service: Service, findings: StageResults): TraceLine[] {
   const { lead, standIn } = findings
   const { plan, choice } = lead ?? findings
   const { tiers } = plan
@@ -154,7 +154,7 @@ function traceTiers(service: Service, findings: Findings): TraceLine[] {
   return lines.map((text) => ({ stage: 'tier', text }))
 }
 
-function explainFollowing({ plan, choice }: Findings, { pools }: Findings): string {
+function explainFollowing({ plan, choice }: StageResults, { pools }: StageResults): string {
   const known = new Set(pools.map(({ position }) => position))
   const lacking = plan.tiers[choice.tier]!.filter(({ position }) => !known.has(position))
   const has = lacking.length === 0 ? '' : `; no IPv6 address at ${listSites(lacking)}`
@@ -199,7 +199,7 @@ function listConditions(tier: Tier): string {
   return listTexts(tier.map((state) => `${state.pool.siteName} ${describe(state)}`))
 }
 
-function traceSpill({ plan, backup, choice, spill }: Findings): TraceLine[] {
+function traceSpill({ plan, backup, choice, spill }: StageResults): TraceLine[] {
   const lines: string[] = []
   if (spill.taken.size > 0) {
     const parts = [...spill.taken].map(([{ pool }, share]) => `${formatPrecisePercent(share)} to ${pool.siteName}`)
@@ -215,7 +215,7 @@ function traceSpill({ plan, backup, choice, spill }: Findings): TraceLine[] {
   return lines.map((text) => ({ stage: 'spill', text }))
 }
 
-function traceOrder({ name }: Service, { choice, plan, outcome, ramping }: Findings): TraceLine[] {
+function traceOrder({ name }: Service, { choice, plan, outcome, ramping }: StageResults): TraceLine[] {
   const order = outcome.variants.length === 0 ? [] : orderByTieBreak(name, choice.endpoints)
   const ramps = traceRamps(ramping)
   if (order.length === 0) {
@@ -239,14 +239,14 @@ function traceOrder({ name }: Service, { choice, plan, outcome, ramping }: Findi
 function traceRamps(ramping: readonly Ramping[]): TraceLine[] {
   return [false, true].flatMap((isShedding) => {
     const parts = ramping
-      .filter((one) => one.isShedding === isShedding)
+      .filter((ramp) => ramp.isShedding === isShedding)
       .map(({ endpoint, percent }) => `${endpoint.label} ${isShedding ? 'keeps' : 'for'} ${percent} % of the clients`)
     const text = `${isShedding ? 'shedding' : 'ramping up'}: ${listTexts(parts)}`
     return parts.length === 0 ? [] : { stage: 'order', text }
   })
 }
 
-function traceAnswers(service: Service, { choice, outcome, filled }: Findings): TraceLine[] {
+function traceAnswers(service: Service, { choice, outcome, filled }: StageResults): TraceLine[] {
   const { variants } = outcome
   if (variants.length === 0) {
     return [{ stage: 'answers', text: `none: the answer is ${outcome.empty === 'servfail' ? 'SERVFAIL' : 'NODATA'}` }]
@@ -286,7 +286,7 @@ function formatAnswer(variant: Variant): string {
   return labels.length === 0 ? 'no address' : labels.join(' ') + formatMore(answerLength(variant) - labels.length)
 }
 
-function traceTtl({ service, client }: SteeringQuestion, { lifetime, outcome }: Findings): TraceLine[] {
+function traceTtl({ service, client }: SteeringQuestion, { lifetime, outcome }: StageResults): TraceLine[] {
   const { min, max } = service.ttl
   const { first, stability } = lifetime
   const byChecks = first === undefined ? 'no check could change this' : `${first.label} could change in ${stability} s`

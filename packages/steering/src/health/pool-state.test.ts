@@ -2,8 +2,8 @@ import fc from 'fast-check'
 import type { Family, Service } from '../service.ts'
 import { anyFixture, fixture } from '../testing/fixtures.ts'
 import type { HealthTable } from './health-table.ts'
-import { readPools } from './pool-state.ts'
-import { allOf } from './sort-by-health.ts'
+import { readPoolStates } from './pool-state.ts'
+import { endpointsByRank } from './sort-by-health.ts'
 
 describe('enough of a pool is up', () => {
   // The required number of n equal endpoints is panic * n, rounded up.
@@ -24,7 +24,7 @@ describe('enough of a pool is up', () => {
   ])('a pool that needs a share of %d of %d endpoints is well if %d are up', (panic, whole, needed) => {
     const conditionWith = (up: number) => {
       const { service, health } = fixture({ p: [`U w${up}`, `D w${whole - up}`] }, { panic })
-      return readPools(ask(service, health), noNested)[0]?.condition
+      return readPoolStates(ask(service, health), noNested)[0]?.condition
     }
     expect(conditionWith(needed)).toBe('ok')
     if (needed > 1) expect(conditionWith(needed - 1)).toBe('panic')
@@ -43,7 +43,7 @@ const noNested = () => {
   throw new Error('no pool is a service')
 }
 
-describe('readPools', () => {
+describe('readPoolStates', () => {
   test.each([
     ['U D D F ?', 'ok', 5],
     ['U D !D ~U', 'ok', 2],
@@ -51,7 +51,7 @@ describe('readPools', () => {
   ])('a pool of %s that is answered whole while any is up is %s', (endpoints, condition, up) => {
     const { service, health } = fixture({ p: endpoints.split(' ') })
     const pools = service.pools.map((pool) => ({ ...pool, allWhileAnyUp: true as const }))
-    const [state] = readPools(ask({ ...service, pools }, health), noNested)
+    const [state] = readPoolStates(ask({ ...service, pools }, health), noNested)
     expect([state!.condition, state!.inService.up.length]).toEqual([condition, up])
   })
 
@@ -73,28 +73,28 @@ describe('readPools', () => {
     ['U ~D !D', 'ok'],
   ])('a pool of %s is %s', (endpoints, condition) => {
     const { service, health } = fixture({ p: endpoints.split(' ') })
-    expect(readPools(ask(service, health), noNested)[0]?.condition).toBe(condition)
+    expect(readPoolStates(ask(service, health), noNested)[0]?.condition).toBe(condition)
   })
 
   test('a pool with nothing up is never ok, even if panic is 0', () => {
     const { service, health } = fixture({ p: ['D'] }, { panic: 0 })
-    expect(readPools(ask(service, health), noNested)[0]?.condition).toBe('down')
+    expect(readPoolStates(ask(service, health), noNested)[0]?.condition).toBe('down')
   })
 
   test('leaves out pools without the family, and keeps the positions of the others', () => {
     const { service, health } = fixture({ p: ['U'], q: ['U v6'], r: ['U cname'] })
-    expect(readPools(ask(service, health, 'ipv6'), noNested).map((state) => state.position)).toEqual([1, 2])
+    expect(readPoolStates(ask(service, health, 'ipv6'), noNested).map((state) => state.position)).toEqual([1, 2])
   })
 
   test('puts every candidate in exactly one place', async () => {
     await fc.assert(
       fc.property(anyFixture([]), ({ service, health }) => {
-        const pools = readPools(ask(service, health), noNested)
+        const pools = readPoolStates(ask(service, health), noNested)
         for (const { candidates, considered, inService, standby, drained, forcedDown } of pools) {
-          const inPlaces = [inService, standby, drained].flatMap(allOf).concat(forcedDown)
+          const inPlaces = [inService, standby, drained].flatMap(endpointsByRank).concat(forcedDown)
           expect(new Set(inPlaces)).toEqual(new Set(candidates))
           expect(inPlaces.length).toBe(candidates.length)
-          expect(new Set(considered)).toEqual(new Set(allOf(inService)))
+          expect(new Set(considered)).toEqual(new Set(endpointsByRank(inService)))
         }
       }),
     )

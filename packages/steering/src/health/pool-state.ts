@@ -6,16 +6,16 @@ import { healthOf } from './health-table.ts'
 import {
   type ByHealth,
   countNeverUp,
-  NOBODY,
-  NOTHING,
-  type Reading,
-  rankOf,
-  type Sorted,
+  EMPTY_BY_HEALTH,
+  type HealthReadOptions,
+  healthRank,
+  NO_ENDPOINTS,
+  type SortedCandidates,
   sortByHealth,
 } from './sort-by-health.ts'
 
 /** The state of one pool for one question: which of its endpoints may be served, and how good the pool is as a whole. */
-export interface PoolState extends Sorted {
+export interface PoolState extends SortedCandidates {
   readonly pool: Pool
   /** Index into the service's pools. */
   readonly position: number
@@ -23,7 +23,7 @@ export interface PoolState extends Sorted {
   readonly candidates: readonly Endpoint[]
   /** How many of `considered` are up or passive by their own verdicts. */
   readonly healthy: number
-  readonly condition: Condition
+  readonly condition: PoolCondition
   /** The decision of the nested service that the pool stands for, for the same client. */
   readonly nested: NestedDecision | undefined
 }
@@ -46,7 +46,7 @@ export interface NestedDecision {
  * - `down`: all of it is down, but for endpoints that have never been up.
  * - `aside`: it has candidates, but all are drained, forced down or on standby.
  */
-export type Condition = 'ok' | 'panic' | 'passive' | 'unsure' | 'down' | 'aside'
+export type PoolCondition = 'ok' | 'panic' | 'passive' | 'unsure' | 'down' | 'aside'
 
 /** Decides for the service that a pool stands for, with the family and the client of the question. */
 export type NestedDecider = (service: Service) => Decision
@@ -64,7 +64,7 @@ export interface PoolQuestion {
 }
 
 /** The pools that have a candidate for a family, in the order of the file. The others are left out before tiers are made. */
-export function readPools(question: PoolQuestion, decideNested: NestedDecider): readonly PoolState[] {
+export function readPoolStates(question: PoolQuestion, decideNested: NestedDecider): readonly PoolState[] {
   const { service, family } = question
   const well = wellPools(service)[family]
   const states: PoolState[] = []
@@ -99,7 +99,7 @@ export function readPools(question: PoolQuestion, decideNested: NestedDecider): 
  * them. So a rolling deploy neither fails the pool over, nor sends all its clients to the last machine that has not restarted yet.
  */
 function readWithReserve(whole: PoolState, { service, view, health, ramped }: PoolQuestion, warmed: number): PoolState {
-  const reading: Reading = { view, health, ramped, warmed, usesReserve: false }
+  const reading: HealthReadOptions = { view, health, ramped, warmed, usesReserve: false }
   const state = readPool(whole, service, reading)
   const isEnough = state.reserve === 0 || (state.condition === 'ok' && sumWeights(state.inService.up) >= state.reserve)
   return isEnough ? state : readPool(whole, service, { ...reading, usesReserve: true })
@@ -115,12 +115,12 @@ export function readPresent(
 ): PoolState | undefined {
   const whole = wellPools(service)[family][position]
   if (whole === undefined) return undefined
-  const reading: Reading = { view, health, ramped: 0, warmed: 0, usesReserve: false, ignoresLimits: true }
+  const reading: HealthReadOptions = { view, health, ramped: 0, warmed: 0, usesReserve: false, ignoresLimits: true }
   const state = readPool(whole, service, reading)
   return state.considered.length > 0 ? state : readPool(whole, service, { ...reading, ignoresDrains: true })
 }
 
-function readPool(whole: PoolState, { panic }: Service, reading: Reading): PoolState {
+function readPool(whole: PoolState, { panic }: Service, reading: HealthReadOptions): PoolState {
   const { pool, candidates } = whole
   const sorted = sortByHealth(candidates, reading)
   const healthy = sorted.inService.up.length + sorted.inService.passive.length
@@ -139,11 +139,11 @@ export function isTooFew({ minHealthy = 0 }: Pool, count: number): boolean {
  * are in this state, so it is made once for each service.
  */
 function wellPools(service: Service): WellPools {
-  const known = remembered.get(service)
+  const known = memoizedPools.get(service)
   if (known !== undefined) return known
   const pools = service.pools.map((pool, position) => wellPool(service.name, pool, position))
   const made = { ipv4: pools.map(({ ipv4 }) => ipv4), ipv6: pools.map(({ ipv6 }) => ipv6) }
-  remembered.set(service, made)
+  memoizedPools.set(service, made)
   return made
 }
 
@@ -158,16 +158,16 @@ function wellPool(service: string, pool: Pool, position: number): WellPool {
     const candidates = pool.endpoints.filter((endpoint) => isCandidate(endpoint, family))
     if (candidates.length === 0) return undefined
     const rest = {
-      standby: NOTHING,
-      drained: NOTHING,
-      drainedByTeam: NOTHING,
-      forcedDown: NOBODY,
+      standby: EMPTY_BY_HEALTH,
+      drained: EMPTY_BY_HEALTH,
+      drainedByTeam: EMPTY_BY_HEALTH,
+      forcedDown: NO_ENDPOINTS,
       reserve: 0,
       isHeld: false,
       isPending: false,
       nested: undefined,
     }
-    const inService = { ...NOTHING, up: candidates }
+    const inService = { ...EMPTY_BY_HEALTH, up: candidates }
     const healthy = candidates.length
     const condition = isTooFew(pool, healthy) ? 'panic' : 'ok'
     return { pool, position, candidates, considered: candidates, inService, healthy, condition, ...rest }
@@ -185,12 +185,12 @@ const rememberedPools = new WeakMap<Pool, WellPool>()
 
 type WellPools = Readonly<Record<Family, readonly (PoolState | undefined)[]>>
 /** The memoized results of `wellPools`, by service object: a new configuration has new ones. */
-const remembered = new WeakMap<Service, WellPools>()
+const memoizedPools = new WeakMap<Service, WellPools>()
 
 function isWell(candidates: readonly Endpoint[], { view, health, ramped }: PoolQuestion): boolean {
   for (const { index, standby } of candidates) {
     const cell = healthOf(health, index, view)
-    if (isDrained(cell) || standby === true || rankOf(cell, ramped) !== 'up') return false
+    if (isDrained(cell) || standby === true || healthRank(cell, ramped) !== 'up') return false
   }
   return true
 }
@@ -202,10 +202,10 @@ export function emptyState(pool: Pool, position: number, nested?: NestedDecision
     position,
     candidates: [],
     considered: [],
-    inService: NOTHING,
-    standby: NOTHING,
-    drained: NOTHING,
-    drainedByTeam: NOTHING,
+    inService: EMPTY_BY_HEALTH,
+    standby: EMPTY_BY_HEALTH,
+    drained: EMPTY_BY_HEALTH,
+    drainedByTeam: EMPTY_BY_HEALTH,
     forcedDown: [],
     reserve: 0,
     isHeld: false,
@@ -216,7 +216,7 @@ export function emptyState(pool: Pool, position: number, nested?: NestedDecision
   }
 }
 
-const CONDITIONS: Readonly<Record<Decision['basis'], Condition>> = {
+const CONDITIONS: Readonly<Record<Decision['basis'], PoolCondition>> = {
   up: 'ok',
   panic: 'panic',
   standby: 'aside',
@@ -249,11 +249,15 @@ export function sumWeights(endpoints: readonly Endpoint[]): number {
   return endpoints.reduce((sum, endpoint) => sum + endpoint.weight, 0)
 }
 
-function allOrNone({ inService, considered }: Sorted): ByHealth {
+function allOrNone({ inService, considered }: SortedCandidates): ByHealth {
   const { up, passive } = inService
   if (up.length === 0) return inService
   const spared = new Set(passive)
-  return { ...NOTHING, up: spared.size === 0 ? considered : considered.filter((one) => !spared.has(one)), passive }
+  return {
+    ...EMPTY_BY_HEALTH,
+    up: spared.size === 0 ? considered : considered.filter((endpoint) => !spared.has(endpoint)),
+    passive,
+  }
 }
 
 /**
@@ -262,7 +266,7 @@ function allOrNone({ inService, considered }: Sorted): ByHealth {
  * * 100 is 55.00000000000001 in floating point, and 55 of 100 must satisfy 0.55. Passive endpoints count as healthy, because they are as
  * they should be.
  */
-export function poolCondition(inService: ByHealth, panic: number): Condition {
+export function poolCondition(inService: ByHealth, panic: number): PoolCondition {
   const { up, flapping, unknown, disputed, passive, down, unreachable, unready } = inService
   const dead = disputed.length + down.length + unreachable.length + unready.length
   if (up.length + passive.length > 0) {

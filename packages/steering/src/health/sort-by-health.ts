@@ -29,24 +29,24 @@ export interface ByHealth {
 }
 
 /** The shared empty list of endpoints. */
-export const NOBODY: readonly Endpoint[] = []
+export const NO_ENDPOINTS: readonly Endpoint[] = []
 /** A `ByHealth` without endpoints. */
-export const NOTHING: ByHealth = {
-  up: NOBODY,
-  flapping: NOBODY,
-  unknown: NOBODY,
-  disputed: NOBODY,
-  passive: NOBODY,
-  down: NOBODY,
-  unreachable: NOBODY,
-  living: NOBODY,
-  responding: NOBODY,
-  neverUp: NOBODY,
-  unready: NOBODY,
+export const EMPTY_BY_HEALTH: ByHealth = {
+  up: NO_ENDPOINTS,
+  flapping: NO_ENDPOINTS,
+  unknown: NO_ENDPOINTS,
+  disputed: NO_ENDPOINTS,
+  passive: NO_ENDPOINTS,
+  down: NO_ENDPOINTS,
+  unreachable: NO_ENDPOINTS,
+  living: NO_ENDPOINTS,
+  responding: NO_ENDPOINTS,
+  neverUp: NO_ENDPOINTS,
+  unready: NO_ENDPOINTS,
 }
 
 /** All endpoints of a `ByHealth`, the best rank first. */
-export function allOf(sorted: ByHealth): readonly Endpoint[] {
+export function endpointsByRank(sorted: ByHealth): readonly Endpoint[] {
   const { up, flapping, unknown, disputed, passive, down, unreachable, living, responding, neverUp, unready } = sorted
   return up.concat(flapping, unknown, disputed, passive, down, unreachable, living, responding, neverUp, unready)
 }
@@ -64,7 +64,7 @@ export function countNeverUp({ living, responding, neverUp }: ByHealth): number 
  *   on standby ........ standby      served only when no other is up
  *   any other ......... inService    by its health; only these make the pool ok or failed
  */
-export interface Sorted {
+export interface SortedCandidates {
   /** All that are in service. */
   readonly considered: readonly Endpoint[]
   readonly inService: ByHealth
@@ -82,14 +82,14 @@ export interface Sorted {
 }
 
 /** How to read the cells of a pool. */
-export interface Reading {
+export interface HealthReadOptions {
   readonly view: number
   readonly health: HealthTable
   /** Recovered endpoints whose ramp is at most this percentage still count as down. */
   readonly ramped: number
   /** The same for new endpoints, which count as unknown. */
   readonly warmed: number
-  /** Whether the endpoints of `Sorted.reserve` count as up. */
+  /** Whether the endpoints of `SortedCandidates.reserve` count as up. */
   readonly usesReserve: boolean
   /** Whether endpoints that are up count as up, whatever their limits. */
   readonly ignoresLimits?: boolean
@@ -97,10 +97,15 @@ export interface Reading {
 }
 
 /** Sorts the candidates of a pool by their health in one view. */
-export function sortByHealth(candidates: readonly Endpoint[], reading: Reading): Sorted {
+export function sortByHealth(candidates: readonly Endpoint[], reading: HealthReadOptions): SortedCandidates {
   const { view, health, ramped, warmed, usesReserve, ignoresLimits, ignoresDrains } = reading
   const considered: Endpoint[] = []
-  const sorted = { inService: NOTHING, standby: NOTHING, drained: NOTHING, drainedByTeam: NOTHING }
+  const sorted = {
+    inService: EMPTY_BY_HEALTH,
+    standby: EMPTY_BY_HEALTH,
+    drained: EMPTY_BY_HEALTH,
+    drainedByTeam: EMPTY_BY_HEALTH,
+  }
   const forcedDown: Endpoint[] = []
   let reserve = 0
   let isHeld = false
@@ -114,7 +119,7 @@ export function sortByHealth(candidates: readonly Endpoint[], reading: Reading):
     const isOut = !ignoresDrains && isDrained(cell)
     const place = isOut ? 'drained' : endpoint.standby === true ? 'standby' : 'inService'
     const isUp = cell.state === 'up' && !cell.isUnreached
-    const rank = isUp && ignoresLimits ? 'up' : rankOf(cell, ramped, warmed)
+    const rank = isUp && ignoresLimits ? 'up' : healthRank(cell, ramped, warmed)
     const isReserve = place === 'inService' && rank !== 'up' && isUp && cell.isRejoined
     if (isReserve && !usesReserve) reserve += endpoint.weight
     if (place === 'inService') considered.push(endpoint)
@@ -131,14 +136,14 @@ export function sortByHealth(candidates: readonly Endpoint[], reading: Reading):
  * place.
  */
 function withEndpoint(sorted: ByHealth, rank: keyof ByHealth, endpoint: Endpoint): ByHealth {
-  const own = sorted === NOTHING ? { ...NOTHING } : sorted
-  if (own[rank] === NOBODY) (own as Record<keyof ByHealth, readonly Endpoint[]>)[rank] = [endpoint]
+  const own = sorted === EMPTY_BY_HEALTH ? { ...EMPTY_BY_HEALTH } : sorted
+  if (own[rank] === NO_ENDPOINTS) (own as Record<keyof ByHealth, readonly Endpoint[]>)[rank] = [endpoint]
   else (own[rank] as Endpoint[]).push(endpoint)
   return own
 }
 
 /** The rank of a cell. An endpoint whose limit is at most `ramped` percent, or `warmed` for a new one, does not rank as up yet. */
-export function rankOf(cell: EndpointHealth, ramped: number, warmed: number = ramped): keyof ByHealth {
+export function healthRank(cell: EndpointHealth, ramped: number, warmed: number = ramped): keyof ByHealth {
   switch (cell.state) {
     case 'up': {
       const { limit } = cell

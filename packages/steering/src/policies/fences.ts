@@ -5,7 +5,7 @@ import type { Pool, Service } from '../service.ts'
 import { splitTiers } from './tiers.ts'
 
 /** The pools that a client can ever get, by their positions. */
-export interface Reach {
+export interface PoolReach {
   readonly positions: readonly number[]
   /** The areas whose fences keep the client from other pools. */
   readonly fences: readonly string[]
@@ -14,7 +14,7 @@ export interface Reach {
 }
 
 /** The pools that a client can ever get. Health, load and round trips only choose among them. */
-export function reachPools({ steps, pools, answers, minAnswers }: Service, client: ClientClass): Reach {
+export function reachPools({ steps, pools, answers, minAnswers }: Service, client: ClientClass): PoolReach {
   const states = pools.flatMap((pool, position) => (pool.nested?.weight === 0 ? [] : emptyState(pool, position)))
   const { tiers, areas, readsVerdicts } = splitTiers(steps, states, { client, health: NO_HEALTH })
   const positions = tiers.flatMap((tier) => tier.map(({ position }) => position)).sort((a, b) => a - b)

@@ -17,7 +17,7 @@ type GeoStep = Extract<Step, { kind: 'geo' }>
 export const geo: StepRule<GeoStep> = {
   readsClient: true,
   split(tier, step, { client }) {
-    const area = areaOf(step, client)
+    const area = clientAreaIn(step, client)
     const isListed = ({ position }: PoolState) => area.tiers.some((group) => group.includes(position))
     if (client.rule >= 0) {
       const isFenced = area.isClosed ?? (area.fence && !getsNothing(area))
@@ -34,6 +34,6 @@ export function getsNothing({ fence, tiers }: GeoArea): boolean {
 }
 
 /** The client's area in a step. If the client's class was made for fewer areas, it is the default one. */
-export function areaOf(step: GeoStep, client: ClientClass): GeoArea {
+export function clientAreaIn(step: GeoStep, client: ClientClass): GeoArea {
   return step.areas[client.areas[step.table] ?? DEFAULT_AREA] ?? step.areas[DEFAULT_AREA]!
 }

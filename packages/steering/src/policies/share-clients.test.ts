@@ -4,7 +4,11 @@ import { fixture, placedAt, probabilities, served } from '../testing/fixtures.ts
 
 const NEAREST = { kind: 'nearest' }
 const failover = (...tiers) => ({ kind: 'failover', tiers, trickle: 0 })
-const geo = (...areas) => ({ kind: 'geo', table: 0, areas: areas.map((one) => ({ label: '', fence: false, ...one })) })
+const geo = (...areas) => ({
+  kind: 'geo',
+  table: 0,
+  areas: areas.map((area) => ({ label: '', fence: false, ...area })),
+})
 
 /** The pools `a`, `b` and `c`, of which those in `sharing` have the mark. */
 function decideFor(steps, sharing, client = placedAt(0, 1, 2), pools = { a: ['U'], b: ['U'], c: ['U'] }) {

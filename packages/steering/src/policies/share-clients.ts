@@ -2,8 +2,8 @@ import { isSharing } from '../health/endpoint-health.ts'
 import { healthOf } from '../health/health-table.ts'
 import type { PoolState } from '../health/pool-state.ts'
 import type { Step } from '../service.ts'
-import { areaOf } from './geo.ts'
-import type { Circumstances, Tier } from './tier.ts'
+import { clientAreaIn } from './geo.ts'
+import type { StepContext, Tier } from './tier.ts'
 
 /**
  * Joins the pools that share their clients into one tier. Pools that are marked as sharing their clients join the tier of the first one
@@ -15,7 +15,7 @@ import type { Circumstances, Tier } from './tier.ts'
 export function shareClients(
   tiers: readonly Tier[],
   steps: readonly Step[],
-  circumstances: Circumstances,
+  circumstances: StepContext,
 ): readonly Tier[] {
   const isSharing = (state: PoolState): boolean => isSharingPool(state, circumstances)
   const at = tiers.findIndex((tier) => tier.some(isSharing))
@@ -32,17 +32,17 @@ export function shareClients(
 }
 
 /** Whether a pool is marked as sharing its clients. One marked endpoint is enough, because an endpoint that is forced up has no mark. */
-export function isSharingPool({ inService }: PoolState, { client, health }: Circumstances): boolean {
+export function isSharingPool({ inService }: PoolState, { client, health }: StepContext): boolean {
   return inService.up.some(({ index }) => isSharing(healthOf(health, index, client.view)))
 }
 
 /** Whether a step lets these pools have clients at the same time. */
-export function mayServeTogether(step: Step, positions: readonly number[], { client }: Circumstances): boolean {
-  const hasAll = (group: readonly number[]): boolean => positions.every((one) => group.includes(one))
+export function mayServeTogether(step: Step, positions: readonly number[], { client }: StepContext): boolean {
+  const hasAll = (group: readonly number[]): boolean => positions.every((position) => group.includes(position))
   if (step.kind === 'failover') return step.tiers.some(hasAll)
   if (step.kind !== 'geo') return true
-  const { tiers } = areaOf(step, client)
-  const areUnlisted = !tiers.some((group) => positions.some((one) => group.includes(one)))
+  const { tiers } = clientAreaIn(step, client)
+  const areUnlisted = !tiers.some((group) => positions.some((position) => group.includes(position)))
   const isFirstSomewhere = (position: number): boolean =>
     step.areas.some((area) => area.tiers[0]?.includes(position) ?? !area.fence)
   return areUnlisted || tiers.some(hasAll) || positions.every(isFirstSomewhere)

@@ -6,14 +6,14 @@ import type { PoolState } from '../health/pool-state.ts'
 export type Tier = readonly PoolState[]
 
 /** What a step may use besides the pools. */
-export interface Circumstances {
+export interface StepContext {
   readonly client: ClientClass
   readonly health: HealthTable
 }
 
 /** What one kind of step does: it splits a tier into tiers, most preferred first. It drops pools only behind a fence. */
 export interface StepRule<S> {
-  split(tier: Tier, step: S, circumstances: Circumstances): readonly Tier[]
+  split(tier: Tier, step: S, circumstances: StepContext): readonly Tier[]
   /** Whether the order of the new tiers depends on the client. */
   readonly readsClient: boolean
 }

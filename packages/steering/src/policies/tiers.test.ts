@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { UNPLACED } from '../client-map.ts'
 import type { HealthTable } from '../health/health-table.ts'
-import { type PoolState, readPools } from '../health/pool-state.ts'
+import { type PoolState, readPoolStates } from '../health/pool-state.ts'
 import type { Service, Step } from '../service.ts'
 import { anyClient, anyFixture, fixture, placedAt } from '../testing/fixtures.ts'
 import { splitTiers } from './tiers.ts'
@@ -11,7 +11,7 @@ const nearest: Step = { kind: 'nearest' }
 const weighted: Step = { kind: 'weighted' }
 
 function poolsOf(service: Service, health: HealthTable): readonly PoolState[] {
-  return readPools({ service, family: 'ipv4', view: 0, health, ramped: 0 }, () => {
+  return readPoolStates({ service, family: 'ipv4', view: 0, health, ramped: 0 }, () => {
     throw new Error('no pool is a service')
   })
 }

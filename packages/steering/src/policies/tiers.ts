@@ -1,11 +1,11 @@
 import type { PoolState } from '../health/pool-state.ts'
 import type { DrawKind, GeoArea, Step } from '../service.ts'
 import { failover } from './failover.ts'
-import { areaOf, geo } from './geo.ts'
+import { clientAreaIn, geo } from './geo.ts'
 import { latency } from './latency.ts'
 import { nearest } from './nearest.ts'
 import { isSharingPool, shareClients } from './share-clients.ts'
-import type { Circumstances, StepRule, Tier } from './tier.ts'
+import type { StepContext, StepRule, Tier } from './tier.ts'
 
 /** All pools in order of preference, how answers are drawn, and whether another client could get another order. */
 export interface Tiers {
@@ -29,7 +29,7 @@ export interface Tiers {
  * the same, and the answer may then be cached for all of them (ECS scope 0). An area with its own steps or a fence always counts
  * as a choice.
  */
-export function splitTiers(policy: readonly Step[], pools: readonly PoolState[], circumstances: Circumstances): Tiers {
+export function splitTiers(policy: readonly Step[], pools: readonly PoolState[], circumstances: StepContext): Tiers {
   let tiers: readonly Tier[] = pools.length === 0 ? [] : [pools]
   let dependsOnClient = false
   let draw: DrawKind = 'weighted'
@@ -52,7 +52,7 @@ export function splitTiers(policy: readonly Step[], pools: readonly PoolState[],
     tiers = split
     if (kind === 'failover') trickle = Math.max(trickle, step.trickle)
     if (step.kind !== 'geo') continue
-    const area = areaOf(step, circumstances.client)
+    const area = clientAreaIn(step, circumstances.client)
     areas.push(area)
     dependsOnClient ||= step.areas.some((other) => other.fence || other.steps !== undefined)
     if (area.steps !== undefined) queue.splice(0, queue.length, ...area.steps)
@@ -76,9 +76,11 @@ export function splitTiers(policy: readonly Step[], pools: readonly PoolState[],
 export function mayMoveUp(
   { tiers, readsVerdicts }: Pick<Tiers, 'tiers' | 'readsVerdicts'>,
   last: number,
-  circumstances: Circumstances,
+  circumstances: StepContext,
 ): boolean {
-  return readsVerdicts || tiers.slice(0, last + 1).some((tier) => tier.some((one) => isSharingPool(one, circumstances)))
+  return (
+    readsVerdicts || tiers.slice(0, last + 1).some((tier) => tier.some((state) => isSharingPool(state, circumstances)))
+  )
 }
 
 function isDraw(step: Step): step is Extract<Step, { kind: DrawKind }> {

@@ -6,10 +6,10 @@ import { isMoved, type SpreadRule, spreadMembers } from '../answers/spread-membe
 import { limitLifetime, listWithIpv6 } from '../answers/ttl.ts'
 import { chooseSites } from '../answers/whole-sites.ts'
 import type { Decision } from '../decision.ts'
-import type { BareDecision, Findings, SteeringQuestion } from '../explain/trace.ts'
+import type { BareDecision, StageResults, SteeringQuestion } from '../explain/trace.ts'
 import type { HealthTable } from '../health/health-table.ts'
 import { countViews } from '../health/health-table.ts'
-import { type PoolState, readPools } from '../health/pool-state.ts'
+import { type PoolState, readPoolStates } from '../health/pool-state.ts'
 import type { Tier } from '../policies/tier.ts'
 import { mayMoveUp, splitTiers, type Tiers } from '../policies/tiers.ts'
 import type { Service } from '../service.ts'
@@ -27,7 +27,7 @@ export function evaluateFamily(
   question: SteeringQuestion,
   decideNested: DecideNested,
   ipv6: readonly PoolState[] = NO_POOLS,
-): Findings {
+): StageResults {
   const { service, client, health, shares } = question
   // A nested service that has nothing for this client may have something for another one.
   let isNestedForClient = false
@@ -36,7 +36,7 @@ export function evaluateFamily(
     isNestedForClient ||= decision.dependsOnClient
     return decision
   }
-  const pools = readPools({ ...question, view: client.view }, decideInner)
+  const pools = readPoolStates({ ...question, view: client.view }, decideInner)
   const plan = splitTiers(service.steps, pools, { client, health })
   const { tiers, choice, failing } =
     ipv6.length === 0

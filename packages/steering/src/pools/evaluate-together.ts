@@ -1,4 +1,4 @@
-import { chooseLevel, levelOf, type Members, serveAlike } from '../answers/choice.ts'
+import { chooseLevel, serveAlike, servingLevel, type TierMembers } from '../answers/choice.ts'
 import type { Spread } from '../answers/fill-buckets.ts'
 import { fillUp } from '../answers/fill-up.ts'
 import { NO_ADDRESS } from '../answers/mix.ts'
@@ -6,8 +6,8 @@ import { type SpreadRule, spreadMembers } from '../answers/spread-members.ts'
 import { type Lifetime, limitLifetime, listConsulted, shorterLifetime } from '../answers/ttl.ts'
 import { isAbsent } from '../answers/whole-sites.ts'
 import { isAllDown } from '../decision.ts'
-import type { Findings, SteeringQuestion } from '../explain/trace.ts'
-import { type PoolState, readPools } from '../health/pool-state.ts'
+import type { StageResults, SteeringQuestion } from '../explain/trace.ts'
+import { type PoolState, readPoolStates } from '../health/pool-state.ts'
 import type { Tier } from '../policies/tier.ts'
 import { mayMoveUp, splitTiers, type Tiers } from '../policies/tiers.ts'
 import type { Endpoint } from '../service.ts'
@@ -22,11 +22,11 @@ import { followSites } from './follow-sites.ts'
  * decided separately if it is in a better state than IPv4, or if the site's IPv6 is dead and another site's is not: no client is
  * sent to a dead address while there is a better one.
  */
-export function evaluateTogether(question: SteeringQuestion, decideNested: DecideNested): Findings {
+export function evaluateTogether(question: SteeringQuestion, decideNested: DecideNested): StageResults {
   const { client, family } = question
   const byIpv6: SteeringQuestion = { ...question, family: 'ipv6' }
   let isNestedForClient = false
-  const ipv6 = readPools({ ...byIpv6, view: client.view }, (nested) => {
+  const ipv6 = readPoolStates({ ...byIpv6, view: client.view }, (nested) => {
     const decision = decideNested(byIpv6, nested)
     isNestedForClient ||= decision.dependsOnClient
     return decision
@@ -61,7 +61,7 @@ export function evaluateTogether(question: SteeringQuestion, decideNested: Decid
 type SitesServed = ReadonlyMap<number, number>
 
 /** What both families rely on: while a site is coming back, a client returns to it for both families at once. */
-function listServing({ outcome }: Findings, sites: SitesServed, ipv6: readonly PoolState[]): readonly Endpoint[] {
+function listServing({ outcome }: StageResults, sites: SitesServed, ipv6: readonly PoolState[]): readonly Endpoint[] {
   const serving = new Set<Endpoint>()
   for (const { endpoints } of outcome.variants) for (const endpoint of endpoints) serving.add(endpoint)
   const served = new Set(sites.values())
@@ -72,7 +72,7 @@ function listServing({ outcome }: Findings, sites: SitesServed, ipv6: readonly P
 }
 
 /** The pool of each endpoint in the IPv4 answers. It searches the serving tier first, because most answers come from it. */
-function positionsServed({ plan, choice, outcome }: Findings): SitesServed {
+function positionsServed({ plan, choice, outcome }: StageResults): SitesServed {
   const missing = new Set<number>()
   for (const { endpoints } of outcome.variants) for (const { index } of endpoints) missing.add(index)
   const positions = new Map<number, number>()
@@ -87,14 +87,14 @@ function positionsServed({ plan, choice, outcome }: Findings): SitesServed {
 }
 
 interface Lead {
-  readonly lead: Findings
+  readonly lead: StageResults
   readonly sites: SitesServed
   readonly ipv6: readonly PoolState[]
   readonly witnesses: readonly Endpoint[]
 }
 
 /** IPv6 at the sites that IPv4 chose; undefined if it has to be decided separately. */
-function follow(question: SteeringQuestion, { lead, sites, ipv6, witnesses }: Lead): Findings | undefined {
+function follow(question: SteeringQuestion, { lead, sites, ipv6, witnesses }: Lead): StageResults | undefined {
   const { service } = question
   const main = lead.spill.spread
   if (main.variants.length === 0 || lead.standIn !== undefined) return undefined
@@ -103,10 +103,10 @@ function follow(question: SteeringQuestion, { lead, sites, ipv6, witnesses }: Le
   for (const { endpoints } of main.variants) for (const { index } of endpoints) served.add(sites.get(index)!)
   const serving = ipv6.filter(({ position }) => served.has(position))
   const isWell = serving.length > 0 && serving.every(({ condition }) => condition === 'ok')
-  const best = isWell ? 0 : Math.min(...plan.tiers.flat().map(levelOf))
+  const best = isWell ? 0 : Math.min(...plan.tiers.flat().map(servingLevel))
   if (lead.choice.level > best) return undefined
-  const present = serving.filter((state) => levelOf(state) === best)
-  if (serving.some((state) => levelOf(state) > best && !isAbsent(state))) return undefined
+  const present = serving.filter((state) => servingLevel(state) === best)
+  if (serving.some((state) => servingLevel(state) > best && !isAbsent(state))) return undefined
   const basis = present.length === 0 ? lead.choice : chooseLevel(lead.choice, best)
   if (isAllDown(basis.basis) && service.onAllDown !== 'serve_all') return undefined
   const members = serveAlike(basis, present)
@@ -114,7 +114,7 @@ function follow(question: SteeringQuestion, { lead, sites, ipv6, witnesses }: Le
     lead.outcome.pick === 'client' || members.nested.some(({ decision }) => decision.buckets !== undefined)
   const rule: SpreadRule = { service, draw: plan.draw, byClient }
   const isOneSite =
-    served.size === 1 && main.variants.every((one) => one.from === undefined && one.endpoints.length > 0)
+    served.size === 1 && main.variants.every((variant) => variant.from === undefined && variant.endpoints.length > 0)
   const spread = isOneSite ? answerHere(rule, members, present) : followSites(rule, main, { sites, basis, present })
   const choice = { ...basis, ...members }
   const filled = fillUp(rule, spread, { plan, choice, isRefused: false })
@@ -156,7 +156,7 @@ function follow(question: SteeringQuestion, { lead, sites, ipv6, witnesses }: Le
 }
 
 /** The lifetime of an answer that is filled up from tiers that IPv4 has not consulted. Their IPv4 counts too, because it can join tiers. */
-function filledLifetime(question: SteeringQuestion, lead: Findings, plan: Tiers, reached: number): Lifetime {
+function filledLifetime(question: SteeringQuestion, lead: StageResults, plan: Tiers, reached: number): Lifetime {
   const { service, client, health } = question
   const both = plan.tiers.map((tier, i) => [...tier, ...(lead.plan.tiers[i] ?? [])])
   const asksAll = mayMoveUp({ tiers: both, readsVerdicts: plan.readsVerdicts }, reached, question)
@@ -173,11 +173,11 @@ class FollowedPlan implements Tiers {
   readonly readsVerdicts: boolean
   readonly areas: Tiers['areas']
   readonly #question: SteeringQuestion
-  readonly #lead: Findings
+  readonly #lead: StageResults
   readonly #ipv6: readonly PoolState[]
   #tiers: readonly Tier[] | undefined
 
-  constructor(question: SteeringQuestion, lead: Findings, ipv6: readonly PoolState[]) {
+  constructor(question: SteeringQuestion, lead: StageResults, ipv6: readonly PoolState[]) {
     const { plan } = lead
     this.dependsOnClient = plan.dependsOnClient
     this.steps = plan.steps
@@ -208,6 +208,6 @@ class FollowedPlan implements Tiers {
 }
 
 /** The answers if IPv4 has a single site; `present` is its pool, if it has IPv6. */
-function answerHere(rule: SpreadRule, members: Members, present: readonly PoolState[]): Spread {
+function answerHere(rule: SpreadRule, members: TierMembers, present: readonly PoolState[]): Spread {
   return present.length === 0 ? NO_ADDRESS : spreadMembers(rule, members, present)
 }

@@ -1,5 +1,5 @@
 import { append } from '../answers/append.ts'
-import { type Choice, type Members, serveAlike } from '../answers/choice.ts'
+import { type Choice, serveAlike, type TierMembers } from '../answers/choice.ts'
 import { closeCircle, turnCircle } from '../answers/circle.ts'
 import type { Spread } from '../answers/fill-buckets.ts'
 import { NO_ADDRESS, numberBuckets } from '../answers/mix.ts'
@@ -10,7 +10,7 @@ import type { PoolState } from '../health/pool-state.ts'
 import type { Endpoint } from '../service.ts'
 
 /** Where the IPv4 answers lead, and what these sites have of IPv6. */
-export interface Followed {
+export interface FollowedSites {
   /** By endpoint in the IPv4 answers: the position of its pool. */
   readonly sites: ReadonlyMap<number, number>
   readonly basis: Choice
@@ -19,7 +19,7 @@ export interface Followed {
 }
 
 /** For each IPv4 answer in `main`, answers with as many endpoints from the same pools; an empty one if these pools have none. */
-export function followSites(rule: SpreadRule, main: Spread, followed: Followed): Spread {
+export function followSites(rule: SpreadRule, main: Spread, followed: FollowedSites): Spread {
   const pools = new Pools(rule, followed)
   const areMany = rule.byClient && main.variants.length > FEW
   const rows: Row[] = []
@@ -61,14 +61,14 @@ type Counts = ReadonlyMap<number, number>
 /** Makes the IPv6 answers of each pool once, so that the rows that need them share them out. */
 class Pools {
   readonly #rule: SpreadRule
-  readonly #sites: Followed['sites']
-  readonly #sources: ReadonlyMap<number, { readonly state: PoolState; readonly members: Members }>
+  readonly #sites: FollowedSites['sites']
+  readonly #sources: ReadonlyMap<number, { readonly state: PoolState; readonly members: TierMembers }>
   readonly #isAll: boolean
   readonly #spreads = new Map<string, Spread>()
   readonly #poolsOfCircles = new Map<Circle, readonly number[]>()
   readonly #circles = new Map<string, { readonly circle: Circle; readonly places: Map<string, number> } | undefined>()
 
-  constructor(rule: SpreadRule, { sites, basis, present }: Followed) {
+  constructor(rule: SpreadRule, { sites, basis, present }: FollowedSites) {
     this.#rule = rule
     this.#sites = sites
     const sources = present.map((state) => ({ state, members: serveAlike(basis, [state]) }))

@@ -1,7 +1,7 @@
+import { memoizedMix } from '../answers/memoized-spreads.ts'
 import { type MixPart, mixByClient, mixByDraw, NO_ADDRESS } from '../answers/mix.ts'
-import { rememberedMix } from '../answers/remembered-spreads.ts'
 import { shorterLifetime } from '../answers/ttl.ts'
-import type { Findings, SteeringQuestion } from '../explain/trace.ts'
+import type { StageResults, SteeringQuestion } from '../explain/trace.ts'
 import { mixHash } from '../mix-hash.ts'
 import { pickPart } from './spill.ts'
 
@@ -11,10 +11,13 @@ import { pickPart } from './spill.ts'
  *
  * As with full sites, clients are shared by draw if answers are drawn, and in whole buckets if answers are picked by client.
  */
-export function keepShares(question: SteeringQuestion, evaluate: (question: SteeringQuestion) => Findings): Findings {
+export function keepShares(
+  question: SteeringQuestion,
+  evaluate: (question: SteeringQuestion) => StageResults,
+): StageResults {
   const moved = evaluate(question)
   if (moved.thin.length === 0) return moved
-  const parts: { readonly share: number; readonly findings: Findings }[] = []
+  const parts: { readonly share: number; readonly findings: StageResults }[] = []
   let left = 1
   for (const { share, positions } of moved.thin) {
     parts.push({ share: left * share, findings: evaluate({ ...question, carrying: positions }) })
@@ -32,18 +35,18 @@ export function keepShares(question: SteeringQuestion, evaluate: (question: Stee
   )
   const shares = parts.map(({ share }) => share)
   const partOf = (bucket: number): number => pickPart(shares, (mixHash(bucket ^ KEEP_SEED) >>> 0) / 2 ** 32)
-  const { variants, buckets } = rememberedMix(spreads, () =>
+  const { variants, buckets } = memoizedMix(spreads, () =>
     byClient ? mixByClient(spreads, partOf) : mixByDraw(spreads),
   )
   // IPv6 follows IPv4 to its sites, and may be in another state at each.
-  const worst = all.reduce((one, other) => (other.choice.level > one.choice.level ? other : one))
+  const worst = all.reduce((a, b) => (b.choice.level > a.choice.level ? b : a))
   return {
     ...moved,
     choice: {
       ...moved.choice,
       level: worst.choice.level,
       endpoints: [...new Set(parts.flatMap(({ findings }) => findings.choice.endpoints))],
-      nested: [...new Map(all.flatMap(({ choice }) => choice.nested.map((one) => [one.service, one]))).values()],
+      nested: [...new Map(all.flatMap(({ choice }) => choice.nested.map((inner) => [inner.service, inner]))).values()],
     },
     witnesses: all.flatMap(({ witnesses = [] }) => witnesses),
     lifetime: all.map(({ lifetime }) => lifetime).reduce(shorterLifetime),

@@ -1,7 +1,7 @@
 import { BUCKETS, bucketSeed } from '../answers/client-bucket.ts'
 import { mixByDraw, NO_ADDRESS } from '../answers/mix.ts'
 import type { Cohort } from '../decision.ts'
-import type { BareDecision, Findings, SteeringQuestion } from '../explain/trace.ts'
+import type { BareDecision, StageResults, SteeringQuestion } from '../explain/trace.ts'
 import { partialDrainPercent } from '../health/endpoint-health.ts'
 import { healthOf } from '../health/health-table.ts'
 import type { Endpoint } from '../service.ts'
@@ -26,7 +26,7 @@ export function bucketsOfPercent(percent: number): number {
  * The largest partial drain, in percent, that these findings ignore although they send clients to its endpoint by either family.
  * 0 if there is none.
  */
-export function nextPartialDrain({ outcome, witnesses }: Findings, { client, health }: SteeringQuestion): number {
+export function nextPartialDrain({ outcome, witnesses }: StageResults, { client, health }: SteeringQuestion): number {
   const applied = health.drainedFrom ?? 100
   let largest = 0
   const check = ({ index }: Endpoint): void => {

@@ -1,7 +1,7 @@
+import { memoizedMix } from '../answers/memoized-spreads.ts'
 import { mixByClient } from '../answers/mix.ts'
-import { rememberedMix } from '../answers/remembered-spreads.ts'
 import { isMoved } from '../answers/spread-members.ts'
-import type { BareDecision, Findings, SteeringQuestion } from '../explain/trace.ts'
+import type { BareDecision, StageResults, SteeringQuestion } from '../explain/trace.ts'
 import { isShedding } from '../health/endpoint-health.ts'
 import { healthOf } from '../health/health-table.ts'
 import type { Ramping } from '../health/ramp.ts'
@@ -11,7 +11,10 @@ import type { Endpoint } from '../service.ts'
  * Sends clients step by step to endpoints that came back or are new, whatever the policy: clients whose bucket is not yet in the
  * share are answered as before. If nothing else is up, nobody waits. A pool that sheds clients keeps its share in the same way.
  */
-export function rampUp(question: SteeringQuestion, evaluate: (question: SteeringQuestion) => Findings): Findings {
+export function rampUp(
+  question: SteeringQuestion,
+  evaluate: (question: SteeringQuestion) => StageResults,
+): StageResults {
   const whole = evaluate(question)
   if (findRamping(whole, question).length === 0) return whole
   const parts = [whole.outcome]
@@ -39,7 +42,7 @@ export function rampUp(question: SteeringQuestion, evaluate: (question: Steering
     const served = new Set(findRamping(findings, question).map(({ endpoint }) => endpoint.index))
     const withheld = awaited.filter(({ endpoint }) => !served.has(endpoint.index))
     if (withheld.length === 0) continue
-    for (const one of withheld) ramping.set(one.endpoint.index, one)
+    for (const ramp of withheld) ramping.set(ramp.endpoint.index, ramp)
     parts.push(outcome)
     ends.push(ramped)
   }
@@ -51,7 +54,7 @@ export function rampUp(question: SteeringQuestion, evaluate: (question: Steering
   if (ends.length === 0) return { ...whole, outcome: { ...whole.outcome, ...lifetime } }
   const shares = parts.map((spread, i) => ({ spread, share: ((ends[i] ?? 100) - (ends[i - 1] ?? 0)) / 100 }))
   const partOf = (bucket: number): number => ends.filter((percent) => !isMoved(bucket, percent / 100)).length
-  const mixed = rememberedMix(shares, () => mixByClient(shares, partOf))
+  const mixed = memoizedMix(shares, () => mixByClient(shares, partOf))
   const outcome: BareDecision = { ...whole.outcome, ...mixed, ...lifetime, pick: 'client' }
   return { ...whole, ramping: [...ramping.values()], outcome }
 }
@@ -61,7 +64,7 @@ export function rampUp(question: SteeringQuestion, evaluate: (question: Steering
  * for.
  */
 function findRamping(
-  { outcome, witnesses = [] }: Findings,
+  { outcome, witnesses = [] }: StageResults,
   { client, health, ramped }: SteeringQuestion,
 ): readonly Ramping[] {
   const found: Ramping[] = []

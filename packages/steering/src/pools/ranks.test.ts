@@ -1,5 +1,5 @@
 import { decide } from '../decide.ts'
-import { poolFailure, presentState } from '../pool-health.ts'
+import { poolFailure, presentPoolState } from '../pool-health.ts'
 import { fixture, placedAt, probabilities, served } from '../testing/fixtures.ts'
 
 function decided(pools, changes = {}) {
@@ -73,7 +73,7 @@ test.each([
 ])('a pool %s', (_, p, minHealthy, failure) => {
   const { service, health } = fixture({ p })
   const pool = { ...service.pools[0], minHealthy }
-  const state = presentState({ service: { ...service, pools: [pool] }, family: 'ipv4', view: 0, health }, 0)
+  const state = presentPoolState({ service: { ...service, pools: [pool] }, family: 'ipv4', view: 0, health }, 0)
   expect(poolFailure(pool, [state])).toBe(failure)
 })
 

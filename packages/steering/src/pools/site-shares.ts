@@ -10,10 +10,10 @@ export interface SiteShares {
 }
 
 /** The share of a site that keeps or takes all clients, in `SiteShares`. */
-export const WHOLE = 65535
+export const WHOLE_SHARE = 65535
 
 /** Every site keeps and takes all. */
 export function createSiteShares(sites: number): SiteShares {
-  const create = (): Uint16Array => new Uint16Array(new SharedArrayBuffer(sites * 2)).fill(WHOLE)
+  const create = (): Uint16Array => new Uint16Array(new SharedArrayBuffer(sites * 2)).fill(WHOLE_SHARE)
   return { keeps: create(), takes: create() }
 }

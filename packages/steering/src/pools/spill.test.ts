@@ -2,7 +2,7 @@ import { decide } from '../decide.ts'
 import type { Decision } from '../decision.ts'
 import type { Step } from '../service.ts'
 import { fixture, placedAt, SMALL_DECISION_MAX } from '../testing/fixtures.ts'
-import { WHOLE } from './site-shares.ts'
+import { WHOLE_SHARE } from './site-shares.ts'
 
 const NEAREST: readonly Step[] = [{ kind: 'nearest' }]
 const CONSISTENT: readonly Step[] = [{ kind: 'nearest' }, { kind: 'consistent' }]
@@ -20,7 +20,7 @@ function decideWith(
 ): Decision {
   const pools = Object.fromEntries(verdicts.map((verdict, i) => ['abcd'[i]!, [verdict]]))
   const { service, health } = fixture(pools, { steps, capacity: true, answers: 1 })
-  const part = (shares: readonly number[]) => Uint16Array.from(verdicts, (_, site) => (shares[site] ?? 1) * WHOLE)
+  const part = (shares: readonly number[]) => Uint16Array.from(verdicts, (_, site) => (shares[site] ?? 1) * WHOLE_SHARE)
   return decide(service, 'ipv4', placedAt(0, 1, 2), health, { keeps: part(keeps), takes: part(takes) })
 }
 
@@ -86,7 +86,7 @@ describe('clients of a full site', () => {
 
   test('clients stay in a service without capacity', () => {
     const { service, health } = fixture({ a: ['U'], b: ['U'] }, { steps: NEAREST })
-    const none = { keeps: Uint16Array.of(0, 0), takes: Uint16Array.of(0, WHOLE) }
+    const none = { keeps: Uint16Array.of(0, 0), takes: Uint16Array.of(0, WHOLE_SHARE) }
     expect(percents(decide(service, 'ipv4', placedAt(0, 1), health, none))).toEqual({ a: 100 })
   })
 
@@ -117,7 +117,7 @@ describe('clients of a site that is down', () => {
 test('a decision never has too many answers, however many sites take a part', () => {
   const pools = Object.fromEntries(Array.from({ length: 12 }, (_, i) => [`s${i}`, Array<string>(9).fill('U')]))
   const { service, health } = fixture(pools, { steps: NEAREST, capacity: true, answers: 1 })
-  const half = new Uint16Array(12).fill(WHOLE / 2)
+  const half = new Uint16Array(12).fill(WHOLE_SHARE / 2)
   const { variants } = decide(service, 'ipv4', placedAt(0), health, { keeps: half, takes: half })
   expect(variants.length).toBeLessThanOrEqual(SMALL_DECISION_MAX)
   expect(percents({ variants } as Decision)['s']).toBeCloseTo(100, 1)

@@ -1,11 +1,11 @@
-import { type Members, serveUp } from '../answers/choice.ts'
+import { serveUp, type TierMembers } from '../answers/choice.ts'
 import type { Spread } from '../answers/fill-buckets.ts'
 import { type MixPart, mixByClient, mixByDraw, numberBuckets } from '../answers/mix.ts'
 import { type SpreadRule, spreadMembers } from '../answers/spread-members.ts'
 import type { PoolState } from '../health/pool-state.ts'
 import { mixHash } from '../mix-hash.ts'
 import type { Tier } from '../policies/tier.ts'
-import { type SiteShares, WHOLE } from './site-shares.ts'
+import { type SiteShares, WHOLE_SHARE } from './site-shares.ts'
 
 /** Answers, some of which lead to another site than the policy's choice because sites are full. */
 export interface Spill {
@@ -36,7 +36,7 @@ export interface Overflow {
  * distributed. If answers are picked by client, whole buckets move.
  */
 export function spillOver(rule: SpreadRule, main: Spread, { tiers, preferred, serving, shares }: Overflow): Spill {
-  const isCalm = serving === 0 && shares.keeps.every((share) => share === WHOLE)
+  const isCalm = serving === 0 && shares.keeps.every((share) => share === WHOLE_SHARE)
   if (isCalm || main.variants.length === 0) return { spread: main, taken: NOBODY, lastTier: -1 }
   const lost = serving === 0 ? undefined : preferred
   const stops = listStops(tiers, serving, shares)
@@ -80,7 +80,7 @@ const NOBODY: Spill['taken'] = new Map()
 /** A pool that clients may be sent to, in the order in which they prefer it. */
 interface Stop {
   readonly state: PoolState
-  readonly members: Members
+  readonly members: TierMembers
   readonly tier: number
   readonly site: number
   /** The part of its clients that it keeps, 0 to 1. */
@@ -89,7 +89,7 @@ interface Stop {
 }
 
 function listStops(tiers: readonly Tier[], serving: number, { keeps, takes }: SiteShares): readonly Stop[] {
-  const part = (shares: Uint16Array, site: number): number => (shares[site] ?? WHOLE) / WHOLE
+  const part = (shares: Uint16Array, site: number): number => (shares[site] ?? WHOLE_SHARE) / WHOLE_SHARE
   return tiers.slice(serving).flatMap((tier, behind) =>
     tier.flatMap((state): Stop[] => {
       const members = serveUp([state])

@@ -1,7 +1,7 @@
 import type { Choice } from '../answers/choice.ts'
 import { isTooFew, type PoolState, weighPool } from '../health/pool-state.ts'
 import { mayServeTogether } from '../policies/share-clients.ts'
-import type { Circumstances, Tier } from '../policies/tier.ts'
+import type { StepContext, Tier } from '../policies/tier.ts'
 import type { Tiers } from '../policies/tiers.ts'
 import type { Family, Service } from '../service.ts'
 
@@ -15,7 +15,7 @@ export interface ThinPools {
 }
 
 /** A choice that has passed over every pool below `panic`, and what it was made from. */
-export interface PassedOver extends Circumstances {
+export interface PassedOver extends StepContext {
   readonly service: Service
   readonly family: Family
   readonly plan: Tiers
@@ -36,7 +36,8 @@ export const NO_THIN_POOLS: readonly ThinPools[] = []
 export function findThinPools(passed: PassedOver): readonly ThinPools[] {
   const { service, family, plan, choice, serving, failing } = passed
   if (choice.basis !== 'up' || service.movesAllBelowPanic) return NO_THIN_POOLS
-  const ipv6Of = ({ position }: PoolState): PoolState | undefined => failing.find((one) => one.position === position)
+  const ipv6Of = ({ position }: PoolState): PoolState | undefined =>
+    failing.find((state) => state.position === position)
   const shareOf = (state: PoolState): number =>
     Math.min(carriedShare(state, service), carriedShare(ipv6Of(state) ?? state, service))
   const takers = serving.filter(({ condition }) => condition === 'ok')

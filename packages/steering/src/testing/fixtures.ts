@@ -6,7 +6,7 @@ import type { EndpointHealth } from '../health/endpoint-health.ts'
 import { DOWN, FULL_DRAIN, PASSIVE, RAMP_PERCENTS, SHEDDING_PERCENTS, UNKNOWN, UP } from '../health/endpoint-health.ts'
 import type { HealthTable } from '../health/health-table.ts'
 import { packHealth } from '../health/health-table.ts'
-import { type SiteShares, WHOLE } from '../pools/site-shares.ts'
+import { type SiteShares, WHOLE_SHARE } from '../pools/site-shares.ts'
 import type { Endpoint, Pool, Service, Step } from '../service.ts'
 import { anyCell, FLAPPING, HOLD, TEAM_DRAIN } from './cells.ts'
 
@@ -163,7 +163,7 @@ export const anyShares: fc.Arbitrary<SiteShares | undefined> = fc.option(
 )
 
 function anyShare(): fc.Arbitrary<number> {
-  return fc.constantFrom(WHOLE, WHOLE, 0, 8_000, 30_000, 60_000)
+  return fc.constantFrom(WHOLE_SHARE, WHOLE_SHARE, 0, 8_000, 30_000, 60_000)
 }
 
 /** Number of sites in random configurations. Pools use the first ones, a class may list any. */

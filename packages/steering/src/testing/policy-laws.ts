@@ -100,7 +100,7 @@ export function obeysPolicyLaws(name: string, kinds: fc.Arbitrary<readonly Step[
           if (family === 'ipv6' && service.missingFamily === 'same_site') continue
           for (const step of steps) {
             if (step.kind !== 'failover') continue
-            expect(step.tiers.some((tier) => tier.includes(pool) && takers.some((one) => tier.includes(one)))).toBe(
+            expect(step.tiers.some((tier) => tier.includes(pool) && takers.some((taker) => tier.includes(taker)))).toBe(
               true,
             )
           }
@@ -295,10 +295,10 @@ function readFacts({ fixture, ...question }: Question): Facts {
       return area?.fence === true && !isExempt && !area.tiers.flat().includes(pool)
     })
   const inside = service.pools.filter((_, position) => !isOutside(position))
-  const has = ({ endpoints }: Pool, one: Family, isKnown: (endpoint: Endpoint) => boolean) =>
+  const has = ({ endpoints }: Pool, wanted: Family, isKnown: (endpoint: Endpoint) => boolean) =>
     endpoints.some((endpoint) => {
       const { kind, weight } = endpoint
-      return weight > 0 && (kind === one || kind === 'name') && isKnown(endpoint)
+      return weight > 0 && (kind === wanted || kind === 'name') && isKnown(endpoint)
     })
   const isInService = ({ index, standby }: Endpoint) =>
     standby !== true && healthOf(health, index, view).state !== 'unknown'

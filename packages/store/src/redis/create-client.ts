@@ -10,7 +10,7 @@ export type RedisClient = Redis | Cluster
  * Creates a client for one connection. It does not reconnect: when the connection ends, pending commands fail at once. Every step
  * has a time limit, because ioredis with its defaults never notices a primary that hangs.
  */
-export function createClient(login: RedisLogin, name: string): RedisClient {
+export function createRedisClient(login: RedisLogin, name: string): RedisClient {
   const { username, password, tls, hosts } = login
   allowDistantHosts()
   // The first address of a name may be dead. Each limit that includes connecting leaves time for the second.

@@ -1,4 +1,4 @@
-import { explainError } from './explain-error.ts'
+import { explainRedisError } from './explain-error.ts'
 
 const PROTECTED = 'is it in protected mode? Then give its user "default" a password, or turn that user off'
 
@@ -13,9 +13,9 @@ test.each([
     'self-signed certificate in certificate chain (set ca_file or --ca-file to the authority to trust)',
   ],
 ])('%s, over TLS %s: %s', (message, isTls, explained) => {
-  expect(explainError(message, isTls, false)).toBe(explained)
+  expect(explainRedisError(message, isTls, false)).toBe(explained)
 })
 
 test('an error of a store that answered before does not suggest TLS', () => {
-  expect(explainError('read ECONNRESET', false, true)).toBe('read ECONNRESET')
+  expect(explainRedisError('read ECONNRESET', false, true)).toBe('read ECONNRESET')
 })

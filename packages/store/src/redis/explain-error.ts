@@ -1,5 +1,5 @@
 /** A connection error, with a hint where the error itself has none. */
-export function explainError(message: string, isTls: boolean, wasUp: boolean): string {
+export function explainRedisError(message: string, isTls: boolean, wasUp: boolean): string {
   const hint = HINTS.find(
     ({ of, overTls }) => of.test(message) && (overTls === undefined || (overTls === isTls && !wasUp)),
   )

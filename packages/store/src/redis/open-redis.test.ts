@@ -51,8 +51,8 @@ describe('a store in Redis', () => {
       [`${AMS}:checks`, Buffer.from('two')],
     ])
     await admin.set('windrose:{other}:server:x/y', 'three')
-    const [one, none, two] = await b.read([AMS, 'server:ord/ns2', `${AMS}:checks`], 10)
-    expect([text(one), none, text(two)]).toEqual(['one', undefined, 'two'])
+    const [first, none, two] = await b.read([AMS, 'server:ord/ns2', `${AMS}:checks`], 10)
+    expect([text(first), none, text(two)]).toEqual(['one', undefined, 'two'])
     expect([...(await b.list())].sort()).toEqual([AMS, `${AMS}:checks`])
     expect(await admin.ttl(`windrose:{test}:${AMS}`)).toBeGreaterThan(86_000)
   })
@@ -62,10 +62,10 @@ describe('a store in Redis', () => {
     await admin.setrange('windrose:{test}:large', 100_000_000, 'x')
     await admin.lpush('windrose:{test}:list', 'x')
     await store.write([[AMS, Buffer.from('one')]])
-    const [large, list, one] = await store.read(['large', 'list', AMS], 1000)
+    const [large, list, single] = await store.read(['large', 'list', AMS], 1000)
     expect(large).toEqual({ problem: 'more than 1000 bytes' })
     expect(list).toEqual({ problem: expect.stringMatching(/WRONGTYPE/) })
-    expect(text(one)).toBe('one')
+    expect(text(single)).toBe('one')
     await admin.del('windrose:{test}:large', 'windrose:{test}:list')
   })
 

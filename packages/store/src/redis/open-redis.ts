@@ -10,9 +10,9 @@ import {
 } from '../store.ts'
 import type { RedisClient } from './create-client.ts'
 import { EvictionWatch } from './eviction-watch.ts'
-import { CLUSTER_ADVICE, explainError } from './explain-error.ts'
+import { CLUSTER_ADVICE, explainRedisError } from './explain-error.ts'
 import { type Handshake, primariesOf, RedisConnection } from './redis-connection.ts'
-import { userOf } from './redis-login.ts'
+import { redisUserOf } from './redis-login.ts'
 
 export interface RedisOptions {
   readonly namespace: string
@@ -70,7 +70,7 @@ class RedisStore implements Store {
   }
 
   get deniedUser(): string | undefined {
-    return this.#denied.size === 0 ? undefined : userOf(this.#access)
+    return this.#denied.size === 0 ? undefined : redisUserOf(this.#access)
   }
 
   async read(keys: readonly string[], max: number): Promise<readonly ReadValue[]> {
@@ -205,7 +205,7 @@ class RedisStore implements Store {
     } catch (error) {
       const { name } = error as Error
       const reason = reasonOf(error)
-      if (name === 'ReplyError') this.#note(what, `${what} is refused: ${explainError(reason, false, true)}`)
+      if (name === 'ReplyError') this.#note(what, `${what} is refused: ${explainRedisError(reason, false, true)}`)
       if (name !== 'ReplyError' || /^(READONLY|NOAUTH)/.test(reason)) connection.leave(reason)
       throw error
     }
@@ -220,7 +220,7 @@ class RedisStore implements Store {
   /** Joins the problems into one text. It leaves out advice that another problem already has. */
   #formatProblems(): string {
     const all = [...this.#problems.values()]
-    return all.filter((one) => !all.some((other) => other.includes(`(${one})`))).join('; ')
+    return all.filter((problem) => !all.some((other) => other.includes(`(${problem})`))).join('; ')
   }
 
   #setLink(up: boolean, reason: string = this.#formatProblems()): void {

@@ -173,7 +173,7 @@ test('an agent cannot fill a store that has the printed limits: servers can stil
       socket.on('error', () => undefined)
       socket.on('close', () => resolve(socket))
       socket.write('AUTH agent secret\r\n')
-      for (const one of octets) socket.write(one)
+      for (const chunk of octets) socket.write(chunk)
       socket.write('\r\n', () => resolve(socket))
     })
   const keys = [AGENT, ...WRITTEN.map((part) => `${AGENT}:${part}`)].map((key) => `windrose:{prod}:${key}`)

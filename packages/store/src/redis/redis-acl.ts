@@ -19,14 +19,14 @@ type Agent = Omit<EntryWriter, 'kind'>
  */
 export function agentAcl(namespace: string, agent: Agent, parts: readonly string[]): string {
   const base = `windrose:{${namespace}}`
-  const own = keyOf(namespace, agent)
+  const own = agentKey(namespace, agent)
   const patterns = [`~${own}`, partsAcl(namespace, agent, parts), `&${base}`]
   return `${rules(patterns, OF_ALL)} (%R~${base}:server:* %R~${own} +getrange)`
 }
 
 /** All rules that depend on an agent's name. They can be added to those that a user has. */
 export function ownKeysAcl(namespace: string, agent: Agent, parts: readonly string[]): string {
-  const own = keyOf(namespace, agent)
+  const own = agentKey(namespace, agent)
   return `~${own} ${partsAcl(namespace, agent, parts)} (%R~${own} +getrange)`
 }
 
@@ -35,10 +35,10 @@ function partsAcl(namespace: string, agent: Agent, parts: readonly string[]): st
   const endings = new Map<string, string>()
   for (const name of parts) endings.set(name.slice(0, -1), (endings.get(name.slice(0, -1)) ?? '') + name.slice(-1))
   const patterns = [...endings].map(([stem, letters]) => stem + (letters.length === 1 ? letters : `[${letters}]`))
-  return patterns.map((pattern) => `~${keyOf(namespace, agent)}:${pattern}`).join(' ')
+  return patterns.map((pattern) => `~${agentKey(namespace, agent)}:${pattern}`).join(' ')
 }
 
-function keyOf(namespace: string, agent: Agent): string {
+function agentKey(namespace: string, agent: Agent): string {
   return `windrose:{${namespace}}:${writerKey({ ...agent, kind: 'agent' })}`
 }
 

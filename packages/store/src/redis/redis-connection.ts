@@ -11,8 +11,8 @@ import {
 import type { Redis } from 'ioredis'
 import type { PresentedCertificates } from '../store.ts'
 import type { RedisClient } from './create-client.ts'
-import { explainError, isConsequence } from './explain-error.ts'
-import { type RedisLogin, readLogin } from './redis-login.ts'
+import { explainRedisError, isConsequence } from './explain-error.ts'
+import { type RedisLogin, readRedisLogin } from './redis-login.ts'
 import { ReplyGuard } from './reply-guard.ts'
 
 /** Gives the certificate of a TLS server, or undefined if it does not answer. */
@@ -47,7 +47,7 @@ export class RedisConnection {
 
   constructor(machine: Machine, access: StoreAccess, name: string, events: RedisEvents) {
     this.#machine = machine
-    this.#readLogin = freshOrLast(machine.clock, () => readLogin(machine.disk, access))
+    this.#readLogin = freshOrLast(machine.clock, () => readRedisLogin(machine.disk, access))
     this.#name = name
     this.#events = events
     void this.#open()
@@ -94,7 +94,7 @@ export class RedisConnection {
 
   async #open(): Promise<void> {
     // A server without stores never loads ioredis.
-    const { createClient } = await import('./create-client.ts')
+    const { createRedisClient: createClient } = await import('./create-client.ts')
     const login = await this.#readLogin().catch((error: Error) => error)
     this.#cancelRetry = undefined
     if (this.#isClosed) return
@@ -110,7 +110,7 @@ export class RedisConnection {
     const client = this.#client
     let reason = 'connection closed'
     const onEnd = () => {
-      if (client === this.#client) this.leave(explainError(reason, isTls, this.#wasReady))
+      if (client === this.#client) this.leave(explainRedisError(reason, isTls, this.#wasReady))
     }
     client.on('error', (error: Error) => {
       if (!isConsequence(error.message)) reason = describeConnectionError(error)

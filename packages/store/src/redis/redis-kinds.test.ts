@@ -19,7 +19,7 @@ beforeEach(() => {
 })
 afterEach(async () => {
   await Promise.all(stores.splice(0).map((store) => store.close()))
-  await Promise.all(toStop.splice(0).map((one) => one.stop()))
+  await Promise.all(toStop.splice(0).map((running) => running.stop()))
   rmSync(folder, { recursive: true })
 })
 

@@ -12,7 +12,7 @@ export interface RedisLogin extends RedisUrl {
 }
 
 /** Reads the files that a store's login names. Rejects if the URL is invalid or a file cannot be read. */
-export async function readLogin(disk: Disk, access: StoreAccess): Promise<RedisLogin> {
+export async function readRedisLogin(disk: Disk, access: StoreAccess): Promise<RedisLogin> {
   const at = readRedisUrl(access.url)
   if ('problem' in at) throw new Error(at.problem)
   const read = async (file: string | undefined) => {
@@ -41,7 +41,7 @@ export async function readLogin(disk: Disk, access: StoreAccess): Promise<RedisL
 }
 
 /** The Redis user that logs in. */
-export function userOf({ url, username }: StoreAccess): string {
+export function redisUserOf({ url, username }: StoreAccess): string {
   const at = readRedisUrl(url)
   return username ?? ('problem' in at ? undefined : at.username) ?? 'default'
 }
@@ -49,7 +49,7 @@ export function userOf({ url, username }: StoreAccess): string {
 /** What is wrong with the access, as far as it can be checked without a connection. */
 export async function storeAccessProblem(disk: Disk, access: StoreAccess): Promise<string | undefined> {
   try {
-    await readLogin(disk, access)
+    await readRedisLogin(disk, access)
     return undefined
   } catch (error) {
     return (error as Error).message

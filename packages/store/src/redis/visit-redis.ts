@@ -3,7 +3,7 @@ import type { RedisClient } from './create-client.ts'
 import { primariesOf, RedisConnection } from './redis-connection.ts'
 
 /** A connection to a Redis that reaches all its keys, also those outside the namespace. */
-export interface Visit {
+export interface RedisVisit {
   /** Sends a command whose first argument is a key. */
   call(command: string, key: string, ...args: string[]): Promise<unknown>
   /** The keys that match a pattern, among the first 500,000 of each primary. */
@@ -11,16 +11,16 @@ export interface Visit {
 }
 
 /** The job that `visitRedis` runs, and its callbacks. */
-export interface Visitor {
+export interface RedisVisitor {
   /** The name by which Redis lists the connection. */
   readonly name: string
-  readonly job: (visit: Visit) => Promise<void>
+  readonly job: (visit: RedisVisit) => Promise<void>
   /** Called if Redis is unreachable, or if the job rejects (`isRefused`); then the job runs again later. */
   readonly onFailure: (reason: string, isRefused: boolean) => void
 }
 
 /** Runs a job on a connection of its own, which is closed when the job is done. Returns a function that stops trying. */
-export function visitRedis(machine: Machine, access: StoreAccess, { name, job, onFailure }: Visitor): () => void {
+export function visitRedis(machine: Machine, access: StoreAccess, { name, job, onFailure }: RedisVisitor): () => void {
   const connection: RedisConnection = new RedisConnection(machine, access, name, {
     onReady: (client) =>
       void job(openVisit(client, connection)).then(
@@ -35,7 +35,7 @@ export function visitRedis(machine: Machine, access: StoreAccess, { name, job, o
   return () => connection.close()
 }
 
-function openVisit(client: RedisClient, connection: RedisConnection): Visit {
+function openVisit(client: RedisClient, connection: RedisConnection): RedisVisit {
   return {
     // In upper case, ioredis leaves the reply of HGETALL as Redis sends it.
     call: (command, ...args) => client.call(command.toUpperCase(), ...args).finally(() => connection.answered()),

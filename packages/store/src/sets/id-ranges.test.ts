@@ -1,6 +1,6 @@
 import fc from 'fast-check'
-import { foldCleared, isCleared, listInForce, mergeSets } from './growing-set.ts'
-import { formatRange, hasId, idOfNumber, mergeRanges, readRanges } from './id-ranges.ts'
+import { formatIdRange, hasId, idOfNumber, mergeIdRanges, readIdRanges } from './id-ranges.ts'
+import { foldCleared, isCleared, listInForce, mergeSets } from './two-phase-set.ts'
 
 const DAY = 86_400_000
 const numbers = (count, step = 1) => Array.from({ length: count }, (_, i) => i * step)
@@ -13,18 +13,18 @@ test('ranges have exactly the ids that were merged, in whatever order, also afte
   const range = fc.tuple(fc.nat(40), fc.nat(4)).map(([first, more]) => ({ first, last: first + more, until: 1 + more }))
   await fc.assert(
     fc.property(fc.array(fc.array(range)), (lists) => {
-      const merged = lists.reduce(mergeRanges, [])
+      const merged = lists.reduce(mergeIdRanges, [])
       const isListed = (number) => lists.flat().some(({ first, last }) => first <= number && number <= last)
       expect(numbers(50).filter((number) => hasId(merged, idOfNumber(number)))).toEqual(numbers(50).filter(isListed))
-      expect(readRanges(lists.flat().toReversed().map(formatRange))).toEqual(merged)
-      expect(mergeRanges(merged, lists.flat())).toBe(merged)
+      expect(readIdRanges(lists.flat().toReversed().map(formatIdRange))).toEqual(merged)
+      expect(mergeIdRanges(merged, lists.flat())).toBe(merged)
     }),
   )
 })
 
 test('malformed ranges are dropped', () => {
   const texts = [null, 7, '', '0000000009-0000000001', '000000000g', '0000000001@x', '0000000005']
-  expect(readRanges(texts).map(formatRange)).toEqual(['0000000005'])
+  expect(readIdRanges(texts).map(formatIdRange)).toEqual(['0000000005'])
 })
 
 test('after eight days cleared overrides are one range, with a gap for one in force, and no backup brings them back', () => {
@@ -34,7 +34,7 @@ test('after eight days cleared overrides are one range, with a gap for one in fo
   )
   expect(foldCleared(set, 8 * DAY)).toBe(set)
   const folded = foldCleared(set, 9 * DAY)
-  expect(folded.gone.map(formatRange)).toEqual(['0000000000-000000000f', '0000000011-0000000063'])
+  expect(folded.gone.map(formatIdRange)).toEqual(['0000000000-000000000f', '0000000011-0000000063'])
   const restored = mergeSets(setOf(numbers(100), []), folded)
   expect(listInForce(restored, 9000 * DAY).map(({ id }) => id)).toEqual(['0000000010'])
   expect(foldCleared(restored, 9000 * DAY)).toEqual(folded)

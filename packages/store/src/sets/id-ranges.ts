@@ -29,7 +29,7 @@ export function hasId(ranges: IdRanges, id: string): boolean {
 }
 
 /** The union of two lists of ranges. Returns `known` itself if `more` adds nothing. `more` may be in any order. */
-export function mergeRanges(known: IdRanges, more: readonly IdRange[]): IdRanges {
+export function mergeIdRanges(known: IdRanges, more: readonly IdRange[]): IdRanges {
   const added = more.filter(({ first, last, until }) => {
     const around = rangeOf(known, first)
     return around === undefined || around.last < last || around.until < until
@@ -49,19 +49,19 @@ export function mergeRanges(known: IdRanges, more: readonly IdRange[]): IdRanges
 }
 
 /** Formats a range as `FIRST` or `FIRST-LAST`, with `@UNTIL` if it expires. */
-export function formatRange({ first, last, until }: IdRange): string {
+export function formatIdRange({ first, last, until }: IdRange): string {
   const end = Number.isFinite(until) ? `@${Math.max(0, Math.ceil(until))}` : ''
   return `${idOfNumber(first)}${last === first ? '' : `-${idOfNumber(last)}`}${end}`
 }
 
 /** Parses the ranges that another process has sent, and drops what is malformed. */
-export function readRanges(texts: readonly unknown[]): IdRanges {
+export function readIdRanges(texts: readonly unknown[]): IdRanges {
   const ranges = texts.flatMap((text) => {
     const [, from, to = from, until = Number.POSITIVE_INFINITY] = (typeof text === 'string' && RANGE.exec(text)) || []
     if (from === undefined || to! < from) return []
     return { first: Number.parseInt(from, 16), last: Number.parseInt(to!, 16), until: Number(until) }
   })
-  return mergeRanges([], ranges)
+  return mergeIdRanges([], ranges)
 }
 
 const RANGE = /^([0-9a-f]{10})(?:-([0-9a-f]{10}))?(?:@(\d{1,16}))?$/

@@ -8,7 +8,7 @@ import { TestClock } from '../testing/test-clock.ts'
 import { formatFleetKeys, readFleetKeys } from './fleet-keys.ts'
 import { formatPublicKey, readPrivateKey } from './signing-key.ts'
 
-const [one, two, three] = [1, 2, 3].map(() => generateKeyPairSync('ed25519').publicKey) as [
+const [first, second, third] = [1, 2, 3].map(() => generateKeyPairSync('ed25519').publicKey) as [
   KeyObject,
   KeyObject,
   KeyObject,
@@ -16,13 +16,13 @@ const [one, two, three] = [1, 2, 3].map(() => generateKeyPairSync('ed25519').pub
 
 test('fleet.yaml is read as it is printed', () => {
   const keys = new Map([
-    ['server:ams/ns1', [one, two]],
-    ['agent:sin/probe-1', [three]],
+    ['server:ams/ns1', [first, second]],
+    ['agent:sin/probe-1', [third]],
   ])
   const read = readFleetKeys(formatFleetKeys(keys))
   expect([...(read as typeof keys)].map(([member, own]) => [member, own.map(formatPublicKey)])).toEqual([
-    ['server:ams/ns1', [one, two].map(formatPublicKey)],
-    ['agent:sin/probe-1', [formatPublicKey(three)]],
+    ['server:ams/ns1', [first, second].map(formatPublicKey)],
+    ['agent:sin/probe-1', [formatPublicKey(third)]],
   ])
   expect(readFleetKeys('')).toEqual(new Map())
 })

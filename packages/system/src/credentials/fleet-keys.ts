@@ -1,7 +1,7 @@
 import type { KeyObject } from 'node:crypto'
 import { parse } from 'yaml'
 import { formatPublicKey, readPublicKey } from './signing-key.ts'
-import { isName, readWriterKey } from './writer.ts'
+import { isMemberName, readWriterKey } from './writer.ts'
 
 /**
  * The public keys of all processes that may write, by writer key: `server:ams/ns1`. A writer may have several valid keys.
@@ -18,7 +18,7 @@ export function memberOf(keys: FleetKeys, writer: string): string | undefined {
 
 /** Whether a member stands for the replicas of a vantage. */
 export function isReplicas(member: string): boolean {
-  return isName(/^server:(.*)\/\*$/.exec(member)?.[1])
+  return isMemberName(/^server:(.*)\/\*$/.exec(member)?.[1])
 }
 
 /**
@@ -44,7 +44,7 @@ export function readFleetKeys(text: string): FleetKeys | { readonly problem: str
       const writer = `${section.slice(0, -1)}:${member}`
       if (readWriterKey(writer) === undefined && !isReplicas(writer))
         return { problem: `invalid member "${member}": expected VANTAGE/NAME, or VANTAGE/* for replicas of a server` }
-      const read = (Array.isArray(texts) ? texts : []).map((one) => readPublicKey(String(one)))
+      const read = (Array.isArray(texts) ? texts : []).map((base64) => readPublicKey(String(base64)))
       if (read.length === 0 || read.includes(undefined)) {
         return { problem: `invalid keys of ${member}: expected a list of public keys, 32 bytes in base64 each` }
       }

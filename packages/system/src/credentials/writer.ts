@@ -14,11 +14,11 @@ export function writerKey({ kind, vantage, name }: EntryWriter): string {
 /** Reads a writer key; undefined if the text is not one. */
 export function readWriterKey(key: string): EntryWriter | undefined {
   const [, kind, vantage, name] = /^(server|agent):([^/:]+)\/([^/:]+)$/.exec(key) ?? []
-  return isName(vantage) && isName(name) ? { kind: kind as EntryWriter['kind'], vantage, name } : undefined
+  return isMemberName(vantage) && isMemberName(name) ? { kind: kind as EntryWriter['kind'], vantage, name } : undefined
 }
 
 /** Whether a value is a valid name, vantage or namespace. These are safe in a key, in a pattern of an ACL and in a URL. */
-export function isName(value: unknown): value is string {
+export function isMemberName(value: unknown): value is string {
   return typeof value === 'string' && /^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$/.test(value)
 }
 

@@ -2,7 +2,7 @@ import { constants, readFileSync, type Stats, statSync } from 'node:fs'
 import { appendFile, mkdir, open, readdir, readFile, realpath, rm, stat, utimes } from 'node:fs/promises'
 import { readRegularFile } from '../read-regular-file.ts'
 import { readSecret, readText } from '../read-text.ts'
-import { type Draft, replaceFile } from '../replace-file.ts'
+import { type FileDraft, replaceFile } from '../replace-file.ts'
 
 /** What `stat` knows of a file. */
 export type FileInfo = Pick<Stats, 'dev' | 'ino' | 'size' | 'mtimeMs' | 'ctimeMs' | 'isFile'>
@@ -34,7 +34,7 @@ export interface Disk {
   /** Replaces a file in one step that outlasts a loss of power: see `replaceFile`. */
   replace(
     path: string,
-    content: string | Uint8Array | ((draft: Draft) => Promise<void>),
+    content: string | Uint8Array | ((draft: FileDraft) => Promise<void>),
     mode?: number,
     signal?: AbortSignal,
   ): Promise<void>

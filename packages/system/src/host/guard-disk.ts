@@ -1,5 +1,5 @@
 import { dirname, sep } from 'node:path'
-import type { Draft } from '../replace-file.ts'
+import type { FileDraft } from '../replace-file.ts'
 import type { Clock } from './clock.ts'
 import type { Disk } from './disk.ts'
 
@@ -32,7 +32,8 @@ export function guardDisk(disk: Disk, clock: Pick<Clock, 'every'>, root?: string
     remove: guard(disk.remove),
     replace: (path, content, mode, signal) =>
       queue.run(folderOf(path), (onProgress) => {
-        const watched = typeof content === 'function' ? (draft: Draft) => content(watch(draft, onProgress)) : content
+        const watched =
+          typeof content === 'function' ? (draft: FileDraft) => content(watch(draft, onProgress)) : content
         return disk.replace(path, watched, mode, signal)
       }),
   }
@@ -53,7 +54,7 @@ const HANG_SECONDS = 5
 const TICK_MS = 100
 const RUNNING_MAX = 2
 
-function watch(draft: Draft, onProgress: () => void): Draft {
+function watch(draft: FileDraft, onProgress: () => void): FileDraft {
   return {
     writeFile: (content) => draft.writeFile(content).then(onProgress),
     write: (text, position) => draft.write(text, position),

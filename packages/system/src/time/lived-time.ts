@@ -34,13 +34,13 @@ export function elapsedMs<Time extends LivedTime | WallTime>(from: Time, to: NoI
 }
 
 /** The earlier of two times. */
-export function earlierOf<Time extends LivedTime | WallTime>(one: Time, other: NoInfer<Time>): Time {
-  return one < other ? one : other
+export function earlierOf<Time extends LivedTime | WallTime>(a: Time, b: NoInfer<Time>): Time {
+  return a < b ? a : b
 }
 
 /** The later of two times. */
-export function laterOf<Time extends LivedTime | WallTime>(one: Time, other: NoInfer<Time>): Time {
-  return one > other ? one : other
+export function laterOf<Time extends LivedTime | WallTime>(a: Time, b: NoInfer<Time>): Time {
+  return a > b ? a : b
 }
 
 /** Converts epoch milliseconds, such as the time of an override, by their distance from a moment. */

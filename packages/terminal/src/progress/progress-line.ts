@@ -18,12 +18,12 @@ export class ProgressLine {
     })
   }
 
-  /** Erases the line, and keeps it away while `print` runs. */
-  without(print: () => void): void {
+  /** Erases the line, and keeps it away while `action` runs. */
+  without(action: () => void): void {
     this.#locked(() => {
       if (this.#cells[IS_SHOWN] === 1) write(`\r${ERASE_TO_END}`)
       this.#cells[IS_SHOWN] = 0
-      print()
+      action()
     })
   }
 

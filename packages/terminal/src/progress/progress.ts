@@ -38,7 +38,7 @@ export function endProgress(): void {
 }
 
 /** Prints whole lines to the terminal; the progress goes on below them. */
-export function aboveProgress(print: () => void): void {
-  if (shown === undefined) print()
-  else shown.line.without(print)
+export function aboveProgress(write: () => void): void {
+  if (shown === undefined) write()
+  else shown.line.without(write)
 }

@@ -2,7 +2,7 @@ import type { AreaExplanationBody, ExplanationBody } from '@windrose/api'
 import { formatName, formatRtype, Rtype } from '@windrose/dns'
 import { type AreaMatcher, formatMatcher } from '@windrose/geo'
 import { formatAddress, type Prefix } from '@windrose/ip'
-import { lastDecided, sitesOf } from '@windrose/messages'
+import { decidedSites, lastDecided } from '@windrose/messages'
 import type { ClientMap } from '@windrose/steering'
 import { type ClientQuestion, DatabaseReaders, type ExplainedState, explainQuestion } from '../explain.ts'
 import type { AreaMembers } from './area-members.ts'
@@ -67,7 +67,7 @@ function listParts(classes: AreaExplanationBody['classes'], family: 'ipv4' | 'ip
   const parts = classes.flatMap(({ shares, explanation }) => {
     const last = lastDecided(explanation)
     if (last === undefined || shares[family] === 0) return []
-    return { share: shares[family], sites: sitesOf(last).toSorted(), example: explanation.question.client! }
+    return { share: shares[family], sites: decidedSites(last).toSorted(), example: explanation.question.client! }
   })
   return Map.groupBy(parts, ({ sites }) => sites.join())
     .values()

@@ -8,7 +8,7 @@ import type { AreaMembers } from './area-members.ts'
 export const TRIED_NETWORKS = 1024
 
 /** The clients of an area that have the same class in each of several client maps. */
-export interface ClientGroup {
+export interface AreaClientGroup {
   /** Number of /24s of IPv4 and of /48s of IPv6; a longer prefix counts as a fraction. */
   readonly units: { readonly ipv4: number; readonly ipv6: number }
   /** The first network of their longest range of addresses, as resolvers would send it; IPv4 if there is any. */
@@ -18,7 +18,7 @@ export interface ClientGroup {
 }
 
 /** Groups the clients of an area by their classes, exactly, with the largest group first. The maps are of one snapshot. */
-export function groupClients({ space, members }: AreaMembers, maps: readonly ClientMap[]): readonly ClientGroup[] {
+export function groupClients({ space, members }: AreaMembers, maps: readonly ClientMap[]): readonly AreaClientGroup[] {
   const groups = new Map<string, GrowingGroup>()
   const byDistrict: GrowingGroup[] = []
   const groupOf = (district: number): GrowingGroup => {
@@ -76,7 +76,7 @@ function countNetworks(range: Prefix): number {
 }
 
 /** The first `TRIED_NETWORKS` networks of each range, as resolvers would send them. */
-export function* listNetworks({ ranges }: ClientGroup): Generator<Prefix> {
+export function* listNetworks({ ranges }: AreaClientGroup): Generator<Prefix> {
   for (const range of ranges) {
     const { length } = networkOf(range)
     const last = (length >> 3) - 1

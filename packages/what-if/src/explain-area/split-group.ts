@@ -1,11 +1,11 @@
 import type { ExplainedNameBody, ExplanationBody } from '@windrose/api'
 import type { Prefix } from '@windrose/ip'
-import { sitesOf } from '@windrose/messages'
-import { type ClientGroup, listNetworks } from './group-clients.ts'
+import { decidedSites } from '@windrose/messages'
+import { type AreaClientGroup, listNetworks } from './group-clients.ts'
 
 /** Clients of one class that get the same sites, with the explanation for one of their networks. */
 export interface Portion {
-  readonly units: ClientGroup['units']
+  readonly units: AreaClientGroup['units']
   readonly explanation: ExplanationBody
 }
 
@@ -14,7 +14,7 @@ export interface Portion {
  * networks until their shares add up to the whole class. A share that none of them has is too small for the class. Undefined if `explainFor` returns that.
  */
 export function splitGroup(
-  group: ClientGroup,
+  group: AreaClientGroup,
   explainFor: (client: Prefix) => ExplanationBody | undefined,
 ): readonly Portion[] | undefined {
   const found = new Map<string, { readonly share: number; readonly explanation: ExplanationBody }>()
@@ -44,11 +44,11 @@ export function splitGroup(
 function stepOf({ decision, picked, cohort }: ExplainedNameBody): { readonly key: string; readonly share: number } {
   const { first = 0, share = 1 } = cohort ?? {}
   if (decision === undefined || picked === undefined) return { key: `${first}`, share }
-  const keyOf = (endpoints: readonly string[]): string =>
-    sitesOf({ decision, picked: { ...picked, endpoints } })
+  const siteList = (endpoints: readonly string[]): string =>
+    decidedSites({ decision, picked: { ...picked, endpoints } })
       .toSorted()
       .join()
-  const sites = keyOf(picked.endpoints)
-  const alike = decision.variants.filter(({ endpoints }) => keyOf(endpoints) === sites)
-  return { key: `${first} ${sites}`, share: share * alike.reduce((sum, one) => sum + one.share, 0) }
+  const sites = siteList(picked.endpoints)
+  const alike = decision.variants.filter(({ endpoints }) => siteList(endpoints) === sites)
+  return { key: `${first} ${sites}`, share: share * alike.reduce((sum, variant) => sum + variant.share, 0) }
 }

@@ -11,16 +11,16 @@ const TYPES = [
 ] as const
 
 /** The types and families that at least one of the two services can answer. */
-export function familiesOf(was: Service, is: Service): readonly (typeof TYPES)[number][] {
-  return TYPES.filter(([, family]) => hasFamily(was, family) || hasFamily(is, family))
+export function answerableFamilies(was: Service, is: Service): readonly (typeof TYPES)[number][] {
+  return TYPES.filter(([, family]) => hasEndpointOfFamily(was, family) || hasEndpointOfFamily(is, family))
 }
 
 /** Whether a service, or one that is nested in it, has an endpoint of this family. */
-export function hasFamily({ pools }: Service, family: Family): boolean {
+export function hasEndpointOfFamily({ pools }: Service, family: Family): boolean {
   return pools.some(
     ({ endpoints, nested }) =>
       endpoints.some(({ kind }) => kind === family || kind === 'name') ||
-      (nested !== undefined && hasFamily(nested.service, family)),
+      (nested !== undefined && hasEndpointOfFamily(nested.service, family)),
   )
 }
 
@@ -42,27 +42,28 @@ export function distinctPairs(pairs: readonly SteeredPair[]): { was: Service; is
 
 /** Whether any client may get another answer from `is` than from `was`. If not, there is no need to simulate them. */
 export function canDiffer(before: Side, was: Service, after: Side, is: Service): boolean {
-  const one = before.snapshot
+  const snapshotBefore = before.snapshot
   const other = after.snapshot
-  if (one.maps[was.clientMap]?.key !== other.maps[is.clientMap]?.key) return true
-  if (is.capacity === true && one.shares !== other.shares) return true
+  if (snapshotBefore.maps[was.clientMap]?.key !== other.maps[is.clientMap]?.key) return true
+  if (is.capacity === true && snapshotBefore.shares !== other.shares) return true
   return fingerprint(before, was) !== fingerprint(after, is)
 }
 
 /** All that a decision reads of a service, with verdicts in place of the indexes, which other services shift. */
 function fingerprint(side: Side, { index: _, clientMap: __, pools, ...service }: Service): string {
-  const printed = pools.map((pool) => pool.site + poolFingerprint(side, pool))
-  return JSON.stringify([service, side.snapshot.health.vantages]) + printed.join()
+  const fingerprints = pools.map((pool) => pool.site + poolFingerprint(side, pool))
+  return JSON.stringify([service, side.snapshot.health.vantages]) + fingerprints.join()
 }
 
 /** A fingerprint of all that a decision reads of one pool, without the number of its site. */
 export function poolFingerprint(side: Side, { site: _, endpoints, nested, ...pool }: Pool): string {
-  const printed = endpoints.map(({ index, target: _target, addressOf, ...rest }) => [
+  const fingerprints = endpoints.map(({ index, target: _target, addressOf, ...rest }) => [
     rest,
     addressOf?.id,
     healthInViews(side.snapshot.health, index).map(packHealth),
   ])
   return (
-    JSON.stringify([pool, printed]) + (nested === undefined ? '' : nested.weight + fingerprint(side, nested.service))
+    JSON.stringify([pool, fingerprints]) +
+    (nested === undefined ? '' : nested.weight + fingerprint(side, nested.service))
   )
 }

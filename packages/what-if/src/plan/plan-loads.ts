@@ -1,6 +1,6 @@
 import type { PlannedLoadBody } from '@windrose/api'
 import type { MeasuredLoads } from '@windrose/guarantees'
-import { partsOf, predictLoads } from '../predict-loads.ts'
+import { predictLoads, serviceLoadShares } from '../predict-loads.ts'
 import { predictorOf, type Side } from '../side.ts'
 import type { ServiceMovement } from './plan-moves.ts'
 
@@ -27,7 +27,7 @@ export function planLoads(
   for (const { site, answers: rate } of measured.answers) {
     for (const key of ['', site]) answers.set(key, (answers.get(key) ?? 0) + rate)
   }
-  const partOf = partsOf(predictorOf(was, measured).answers, before.services.length)
+  const partOf = serviceLoadShares(predictorOf(was, measured).answers, before.services.length)
   const predictor = predictorOf(is, measured)
   const moving = moved
     .filter(({ part }) => part > 0)

@@ -85,14 +85,15 @@ function outlookOf(side: Side, measured: MeasuredLoads | undefined): Outlook {
 
 function byService(all: readonly UnservedClients[]): ByService {
   const groups = new Map<Service, readonly UnservedClients[]>()
-  for (const one of all) groups.set(one.dependants.service, [...(groups.get(one.dependants.service) ?? []), one])
+  for (const clients of all)
+    groups.set(clients.dependants.service, [...(groups.get(clients.dependants.service) ?? []), clients])
   return groups
 }
 
 function hasIpv6({ pools }: Service): boolean {
   return pools.some(({ endpoints, nested }) =>
     nested === undefined
-      ? endpoints.some((one) => isCandidate(one, 'ipv6') && one.resolved?.ipv6 !== false)
+      ? endpoints.some((endpoint) => isCandidate(endpoint, 'ipv6') && endpoint.resolved?.ipv6 !== false)
       : nested.weight > 0 && hasIpv6(nested.service),
   )
 }

@@ -7,7 +7,7 @@ import type { Census } from '../simulate/census.ts'
 import { ServiceKinds } from '../simulate/service-kinds.ts'
 import { ServiceMoves } from '../simulate/service-moves.ts'
 import { SiteNumbers } from '../simulate/site-numbers.ts'
-import { canDiffer, distinctPairs, familiesOf, hasFamily } from './compared-pairs.ts'
+import { answerableFamilies, canDiffer, distinctPairs, hasEndpointOfFamily } from './compared-pairs.ts'
 import type { SteeredPair } from './plan-names.ts'
 
 /** The moves of a service's clients, and the part of its names that they concern. */
@@ -36,11 +36,11 @@ export function planMoves(
     ] as const
     const clients = census.of(...sided)
     const bodies: KindMoves[] = []
-    for (const [type, family] of familiesOf(was, is)) {
+    for (const [type, family] of answerableFamilies(was, is)) {
       const moves = new ServiceMoves(...sided, family)
       if (!clients.anyMove(moves)) continue
       const { by, sums, movedByCountry, queriesAtMost } = clients.weighBriefly(moves, recent?.get(was.name))
-      const { units: _, ...shares } = sums.print((site) => sites.name(site))
+      const { units: _, ...shares } = sums.toBody((site) => sites.name(site))
       const countries = [...movedByCountry()]
         .map(([country, share]) => ({ country, share }))
         .filter(({ share }) => share > 0)
@@ -62,7 +62,7 @@ export function planMoves(
       .map(({ queriesAtMost, ...moves }) => ({
         queriesAtMost,
         body: { service: was.name, serviceAfter: is.name, ...moves },
-        part: moves.types[0] === 'A' || !hasFamily(was, 'ipv4') ? part : 0,
+        part: moves.types[0] === 'A' || !hasEndpointOfFamily(was, 'ipv4') ? part : 0,
       }))
   })
   return all.sort((a, b) => b.body.moved - a.body.moved)

@@ -26,7 +26,7 @@ export function planRecords(
   const differing = [...new Set([...were.keys(), ...are.keys()])].flatMap((apex) => {
     const was = were.get(apex)
     const is = are.get(apex)
-    if (was !== undefined && is !== undefined && isSame(was, is)) return []
+    if (was !== undefined && is !== undefined && isSameImage(was, is)) return []
     const old = rrsetsOf(was)
     const now = rrsetsOf(is)
     return [...new Set([...old.keys(), ...now.keys()])].flatMap((key) => {
@@ -58,8 +58,8 @@ export function byApex(zones: ZoneSet): ReadonlyMap<string, ZoneImage> {
 }
 
 /** Whether two images have the same octets. */
-export function isSame(one: ZoneImage, other: ZoneImage): boolean {
-  return bufferOf(one.words).equals(bufferOf(other.words)) && bufferOf(one.octets).equals(bufferOf(other.octets))
+export function isSameImage(a: ZoneImage, b: ZoneImage): boolean {
+  return bufferOf(a.words).equals(bufferOf(b.words)) && bufferOf(a.octets).equals(bufferOf(b.octets))
 }
 
 function bufferOf({ buffer, byteOffset, byteLength }: ArrayBufferView): Buffer {

@@ -12,7 +12,7 @@ import {
   type ZoneImage,
   type ZoneSet,
 } from '@windrose/zone'
-import { byApex, isSame } from './plan-records.ts'
+import { byApex, isSameImage } from './plan-records.ts'
 
 /** The zones that go, and the names that lose all that answered for them. A name that moves to another zone stays. */
 export function planRemovals(
@@ -29,7 +29,7 @@ export function planRemovals(
   const namesGone: string[] = []
   for (const [apex, image] of were) {
     // A new zone hides the names below its apex in the zone above it.
-    if (!hasNewZone && are.has(apex) && isSame(image, are.get(apex)!)) continue
+    if (!hasNewZone && are.has(apex) && isSameImage(image, are.get(apex)!)) continue
     for (let node = 0; node < nodeCount(image); node++) {
       if (!hasAnswers(image, node)) continue
       const name = nodeName(image, node)

@@ -4,7 +4,7 @@ import { decideFor } from '@windrose/nameserver'
 import { allSteps, type Family, type Service, shuffledShares, type Variant } from '@windrose/steering'
 import type { Side } from '../side.ts'
 import type { Census } from '../simulate/census.ts'
-import { distinctPairs, familiesOf, poolFingerprint } from './compared-pairs.ts'
+import { answerableFamilies, distinctPairs, poolFingerprint } from './compared-pairs.ts'
 import type { SteeredPair } from './plan-names.ts'
 
 /**
@@ -21,10 +21,10 @@ export function planShifts(
     if (!canShift(before, was, after, is)) return []
     const classes = census.of({ side: before, service: was }, { side: after, service: is }).classPairs()
     const bodies: PlannedShiftBody[] = []
-    for (const [type, family] of familiesOf(was, is)) {
+    for (const [type, family] of answerableFamilies(was, is)) {
       const old = splitReader(before, was, family)
       const now = splitReader(after, is, family)
-      const shifts = shiftsOf(classes.map((one) => [old(one.before), now(one.after)]))
+      const shifts = shiftsOf(classes.map((pair) => [old(pair.before), now(pair.after)]))
       for (const shift of shifts) bodies.push({ service: was.name, serviceAfter: is.name, type, ...shift })
     }
     return bodies
@@ -96,9 +96,9 @@ function shiftBetween(site: string, was: ReadonlyMap<string, number>, is: Readon
   const change = ({ before, after }: Shift['endpoints'][number]): number => after - before
   const changed = [...new Set([...was.keys(), ...is.keys()])]
     .map((address) => ({ address, before: was.get(address) ?? 0, after: is.get(address) ?? 0 }))
-    .filter((one) => change(one) !== 0)
+    .filter((address) => change(address) !== 0)
     .sort((a, b) => Math.round(STEPS * (Math.abs(change(b)) - Math.abs(change(a)))) || (a.address < b.address ? -1 : 1))
-  const gained = changed.reduce((sum, one) => sum + Math.max(0, change(one)), 0)
+  const gained = changed.reduce((sum, address) => sum + Math.max(0, change(address)), 0)
   return {
     site,
     moved: Math.min(1, Math.round(gained * STEPS) / STEPS),

@@ -68,7 +68,7 @@ async function planOf(
   const present = { ...(await presentOf(base)), ...more }
   const states = new Map(present.compiled.configuration.probeTargets.map(({ id }) => [id, 1]))
   const probe = async (targets: readonly ProbeTarget[]) =>
-    new Map(targets.map((one) => [one.id, { outcome: outcomeOf(one), reason: 'status 404' } as ProbeResult]))
+    new Map(targets.map((target) => [target.id, { outcome: outcomeOf(target), reason: 'status 404' } as ProbeResult]))
   const plan = await runPlan(present, { file: write('new.yaml', text) }, { states, vantage: 'fra' }, CLOCK, probe)
   if (!('changed' in plan)) throw new Error(JSON.stringify(plan))
   return plan

@@ -1,5 +1,5 @@
 import type { OrphanBody, PlanBody, PlannedShiftBody } from '@windrose/api'
-import { type Configuration, filesOfTeam, isBlank } from '@windrose/config'
+import { type Configuration, filesOfTeam, isBlankTeam } from '@windrose/config'
 import { followOverrides } from '@windrose/fleet'
 import type { Override } from '@windrose/overrides'
 import {
@@ -134,9 +134,9 @@ export async function runPlan(
 
 /** The endpoints that the servers ignore after the change, because a check would send them a secret. */
 function noteSecretLeaks(after: Configuration, added: readonly AddedEndpoint[]): readonly string[] {
-  const leaks = added.flatMap((one) => {
-    const why = findSecretLeak(after, one)
-    return why === undefined ? [] : { service: one.service, why }
+  const leaks = added.flatMap((endpoint) => {
+    const why = findSecretLeak(after, endpoint)
+    return why === undefined ? [] : { service: endpoint.service, why }
   })
   return [...Map.groupBy(leaks, ({ service }) => service)]
     .slice(0, LISTED_MAX)
@@ -153,7 +153,8 @@ function noteRemovedTeams(
   { revision }: ConfigurationFiles,
 ): readonly string[] {
   return (before.teams ?? []).flatMap(({ name }) => {
-    const isRemoved = !after.teams?.some((one) => one.name === name) && !isBlank(filesOfTeam(revision?.teams, name))
+    const isRemoved =
+      !after.teams?.some((team) => team.name === name) && !isBlankTeam(filesOfTeam(revision?.teams, name))
     return isRemoved
       ? `team ${name} would lose all its services and names; apply needs --overrule ${name} for that`
       : []
@@ -224,11 +225,11 @@ function planOrphans(
   referrers: Referrers,
   followed: readonly Override[],
 ): readonly OrphanBody[] {
-  const keyOf = ({ kind, name, message }: OrphanBody): string => (kind === 'token' ? message : `${kind} ${name}`)
-  const were = new Set(findOrphans(before, referrers).map(keyOf))
+  const orphanKey = ({ kind, name, message }: OrphanBody): string => (kind === 'token' ? message : `${kind} ${name}`)
+  const were = new Set(findOrphans(before, referrers).map(orphanKey))
   const warned = new Set(findIneffective(before, referrers).map(({ message }) => message))
   return findIneffective(after, { ...referrers, overrides: followed })
-    .filter((orphan) => !were.has(keyOf(orphan)) && !warned.has(orphan.message))
+    .filter((orphan) => !were.has(orphanKey(orphan)) && !warned.has(orphan.message))
     .map(({ kind, name, message }) => ({ kind, name, message }))
 }
 

@@ -14,14 +14,14 @@ type ReplayedQueries = Pick<
  * Asks two snapshots the same queries, and reports which answers differ, and how. The name server itself composes all possible
  * answers. An answer is computed once for each client class, and reused for its other clients.
  */
-export async function replay(
+export async function replayQueries(
   pieces: AsyncIterable<string> | Iterable<string>,
-  one: Snapshot,
+  snapshotBefore: Snapshot,
   other: Snapshot,
 ): Promise<ReplayedQueries> {
   const log = new QueryLogReader()
   const total = { lines: 0, queries: 0, changed: 0, outside: 0 }
-  const before = new ReplayedSide(one)
+  const before = new ReplayedSide(snapshotBefore)
   const after = new ReplayedSide(other)
   const names = new Map<string, NameTally>()
   const aspects: Record<ChangedAspect, number> = { records: 0, ttl: 0, scope: 0, rcode: 0 }
@@ -41,14 +41,14 @@ export async function replay(
     names.get(key)?.add(query, changed, from, to)
   }
   for await (const queries of log.stream(pieces)) for (const query of queries) add(query)
-  const printed = names
+  const listed = names
     .values()
-    .map((tally) => tally.print())
+    .map((tally) => tally.toBody())
     .toArray()
   return {
     ...total,
     aspects,
-    names: printed.sort((a, b) => b.changed - a.changed || b.queries - a.queries || (a.name < b.name ? -1 : 1)),
+    names: listed.sort((a, b) => b.changed - a.changed || b.queries - a.queries || (a.name < b.name ? -1 : 1)),
     badLines: log.bad,
     badLinesLeftOut: log.badLeftOut,
   }
@@ -113,7 +113,7 @@ class NameTally {
     this.#queries += query.count
     if (aspects.length === 0) return
     this.#changed += query.count
-    const key = aspects.map((aspect) => `${aspect} ${keyOf(aspect, from)} ${keyOf(aspect, to)}`).join('\n')
+    const key = aspects.map((aspect) => `${aspect} ${aspectKey(aspect, from)} ${aspectKey(aspect, to)}`).join('\n')
     const change = this.#changes.getOrInsertComputed(key, () => ({
       aspects,
       queries: 0,
@@ -125,7 +125,7 @@ class NameTally {
     if (change.examples.length < EXAMPLES_MAX) change.examples.push(exampleOf(query))
   }
 
-  print(): ReplayedNameBody {
+  toBody(): ReplayedNameBody {
     const changes = [...this.#changes.values()].sort((a, b) => b.queries - a.queries)
     return {
       name: formatName(this.#query.qname),
@@ -141,7 +141,7 @@ class NameTally {
 const EXAMPLES_MAX = 3
 const CHANGES_MAX = 100
 
-function keyOf(aspect: ChangedAspect, { sets, scope }: ReplayedAnswer): string {
+function aspectKey(aspect: ChangedAspect, { sets, scope }: ReplayedAnswer): string {
   const values = { rcode: sets.rcode, records: sets.recordsKey, ttl: sets.ttl, scope }
   return String(values[aspect])
 }
@@ -186,7 +186,7 @@ function answerSets(answers: readonly LikelyAnswer[]): AnswerSets {
     else known.share += share
   }
   const records = [...shares]
-    .sort(([a, one], [b, other]) => other.share - one.share || (a < b ? -1 : 1))
+    .sort(([a, first], [b, other]) => other.share - first.share || (a < b ? -1 : 1))
     .map(([, { share, set }]) => ({ share: roundShare(share), set }))
   const recordsKey = [...shares]
     .map(([key, { share }]) => `${key} ${roundShare(share)}`)

@@ -9,7 +9,7 @@ import {
   presentFromFile,
   type WhatIfRefusal,
 } from '../compare-states.ts'
-import { replay } from './replay.ts'
+import { replayQueries } from './replay.ts'
 
 /** A request whose queries may come in pieces. */
 export interface StreamedReplay extends Omit<ReplayRequest, 'queries'> {
@@ -34,7 +34,11 @@ export async function runReplay(
   if (!('before' in states)) return states
   return {
     ...describeSides(states, present.health === undefined),
-    ...(await replay(typeof queries === 'string' ? [queries] : queries, states.before.snapshot, states.after.snapshot)),
+    ...(await replayQueries(
+      typeof queries === 'string' ? [queries] : queries,
+      states.before.snapshot,
+      states.after.snapshot,
+    )),
     notes: states.notes,
     seconds: clock.seconds() - startedAt,
   }

@@ -1,11 +1,11 @@
 import type { Weight } from '@windrose/api'
-import type { ClientMap, Move } from '@windrose/steering'
+import type { ClientMap, ClientMove } from '@windrose/steering'
 import type { ClientSpace } from './client-space.ts'
 import { type CountByClass, countClasses } from './count-classes.ts'
 import { type ClassCount, type ClientCount, countClients } from './count-clients.ts'
 import type { MoveSums } from './move-sums.ts'
 import type { ServiceMoves, SidedService } from './service-moves.ts'
-import { type CountryClasses, unitsOf, type WeighedClients, weighClients } from './weigh-clients.ts'
+import { type CountryClasses, sumUnits, type WeighedClients, weighClients } from './weigh-clients.ts'
 
 /** The clients of one family, with the names of their countries. */
 export interface CountedFamily extends CountByClass {
@@ -32,7 +32,7 @@ export class Census {
   readonly counted: CountedFamilies
   readonly #openSpace: () => ClientSpace
   #space: ClientSpace | undefined
-  readonly #known = new Map<string, Clients>()
+  readonly #known = new Map<string, ClientCounts>()
 
   /** `counted` is from an earlier census of the same two states. */
   constructor(openSpace: () => ClientSpace, counted: CountedFamilies = {}) {
@@ -41,7 +41,7 @@ export class Census {
   }
 
   /** The clients of a service in both states. Every call must be for the same two maps of the world. */
-  of(was: Counted, is: Counted): Clients {
+  of(was: Counted, is: Counted): ClientCounts {
     const [before, after] = [was, is].map(({ side, service }) => service && side.snapshot.maps[service.clientMap])
     const key = `${before?.key} ${after?.key}`
     const count = (family: 4 | 6): CountedFamily => {
@@ -50,7 +50,7 @@ export class Census {
       const byCountry = districts.names.map((country, i) => ({ country, classes: classes.countries[i]! }))
       return Object.assign(classes, { byCountry })
     }
-    return this.#known.getOrInsertComputed(key, () => new Clients([before, after], count))
+    return this.#known.getOrInsertComputed(key, () => new ClientCounts([before, after], count))
   }
 
   #count(was: Counted, is: Counted, family: 4 | 6): NonNullable<CountedFamilies[4]> {
@@ -64,7 +64,7 @@ export class Census {
 }
 
 /** All clients, by their classes in two client maps. */
-export class Clients {
+export class ClientCounts {
   readonly #maps: readonly [before: ClientMap | undefined, after: ClientMap | undefined]
   readonly #count: (family: 4 | 6) => CountedFamily
   readonly #counted: Partial<Record<4 | 6, CountedFamily>> = {}
@@ -90,7 +90,7 @@ export class Clients {
   classPairs(): readonly ClassCount[] {
     if (!this.#isSameMap) return [...this.#pairsOf(4), ...this.#pairsOf(6)]
     const length = this.#maps[0]?.classes.length ?? 1
-    return Array.from({ length }, (_, one) => ({ before: one, after: one, units: 0 }))
+    return Array.from({ length }, (_, number) => ({ before: number, after: number, units: 0 }))
   }
 
   /**
@@ -121,7 +121,8 @@ export class Clients {
       most[before] = Math.max(most[before] ?? 0, moves.moved(before, after))
     }
     return (
-      recent.reduce((sum, count, one) => sum + count * most[one]!, 0) / recent.reduce((sum, count) => sum + count, 0)
+      recent.reduce((sum, count, number) => sum + count * most[number]!, 0) /
+      recent.reduce((sum, count) => sum + count, 0)
     )
   }
 
@@ -140,7 +141,7 @@ export class Clients {
   }
 
   #splits(moves: ServiceMoves, recent: Float64Array): boolean {
-    const ways = new Map<number, readonly Move[]>()
+    const ways = new Map<number, readonly ClientMove[]>()
     for (const { before, after } of [...this.#pairsOf(4), ...this.#pairsOf(6)]) {
       if (!(recent[before]! > 0)) continue
       const way = moves.of(before, after)
@@ -165,7 +166,7 @@ export class Clients {
 const EVERYBODY: ClassCount = { before: 0, after: 0, units: 1 }
 
 function inUnitsOf({ by, all }: WeighedClients, weighed: WeighedClients): WeighedClients {
-  const factor = unitsOf(all) / unitsOf(weighed.all) || 1
+  const factor = sumUnits(all) / sumUnits(weighed.all) || 1
   const scale = (rows: readonly ClassCount[]): ClassCount[] =>
     rows.map((row) => ({ ...row, units: row.units * factor }))
   return { by, countries: weighed.countries.map(scale), all: scale(weighed.all) }

@@ -14,7 +14,7 @@ export interface ClientSpace {
 }
 
 /** The region of addresses that no database locates, and of all special-purpose addresses. */
-export const UNPLACED: number = -1
+export const UNPLACED_REGION: number = -1
 /** The region of IPv6 addresses that contain an IPv4 address: such clients are looked up and counted as IPv4. */
 export const EMBEDDING: number = -2
 
@@ -27,7 +27,7 @@ export function clientSpace(map: PlaceMap, networks: AllNetworks | undefined): C
   const countries: string[] = []
   const numbers = new Map<string, number>()
   const regions = new Int32Array(places.size + 1)
-  regions[0] = UNPLACED
+  regions[0] = UNPLACED_REGION
   for (let place = 1; place < places.size; place++) {
     const code = places.regions[places.region(place)]!.country || NO_COUNTRY
     const number = numbers.getOrInsertComputed(code, () => countries.push(code) - 1)

@@ -13,16 +13,16 @@ export function compareServices(
   { service, name, type }: Pick<WhatIf, 'service' | 'name' | 'type'>,
   { before, after }: ComparedSides,
 ): readonly ComparedService[] | { readonly problem: string } {
-  const pair = (one: Service | undefined, other: Service | undefined): ComparedService => ({
-    before: { ...before, service: one },
+  const pair = (was: Service | undefined, other: Service | undefined): ComparedService => ({
+    before: { ...before, service: was },
     after: { ...after, service: other },
   })
   if (name !== undefined) {
     const qtype = Rtype[type]
-    const one = steeringService(before.side, name, qtype)
+    const steeringBefore = steeringService(before.side, name, qtype)
     const other = steeringService(after.side, name, qtype)
-    if (one === undefined && other === undefined) return { problem: `no service steers "${name}"` }
-    return [pair(one, other)]
+    if (steeringBefore === undefined && other === undefined) return { problem: `no service steers "${name}"` }
+    return [pair(steeringBefore, other)]
   }
   const names = [...servicesOf(before.side), ...servicesOf(after.side)].map((known) => known.name)
   if (service !== undefined && !names.includes(service)) {

@@ -16,10 +16,11 @@ export function countClasses(
   const sum = (rows: readonly ClassCount[]): ClassCount[] => {
     const sums = new Map<number, { before: number; after: number; units: number }>()
     for (const row of rows) {
-      const one = classIn(before, row.before)
+      const classBefore = classIn(before, row.before)
       const other = classIn(after, row.after)
-      const known = sums.get(one * CLASSES + other)
-      if (known === undefined) sums.set(one * CLASSES + other, { before: one, after: other, units: row.units })
+      const known = sums.get(classBefore * CLASSES + other)
+      if (known === undefined)
+        sums.set(classBefore * CLASSES + other, { before: classBefore, after: other, units: row.units })
       else known.units += row.units
     }
     return [...sums.values()]

@@ -1,5 +1,5 @@
 import { type Coordinates, walkTogether } from '@windrose/geo'
-import { type ClientSpace, EMBEDDING, UNPLACED } from './client-space.ts'
+import { type ClientSpace, EMBEDDING, UNPLACED_REGION } from './client-space.ts'
 
 /**
  * The units for counting clients: the prefixes that steering can tell apart in IPv4, and those that one location usually gets in
@@ -88,7 +88,7 @@ class Counting {
   readonly add = (place: number, network: number, before: number, after: number, length: number): void => {
     let region = this.#regions[place]!
     if (region === EMBEDDING) return
-    if (region === UNPLACED) region = this.#named
+    if (region === UNPLACED_REGION) region = this.#named
     const pair = this.#pairs.number(before, after)
     const at = pair * this.#rowLength + region
     if (at >= this.#units.length) this.#grow()

@@ -270,7 +270,7 @@ test('for any places, networks, policies and changes, the sums equal those from 
         ['', service!],
         ...COUNTRIES.map((country): [string, FamiliesBody] => [
           `${country} `,
-          service!.countries.find((one) => one.country === country) ?? { ipv4: NOBODY, ipv6: NOBODY },
+          service!.countries.find((row) => row.country === country) ?? { ipv4: NOBODY, ipv6: NOBODY },
         ]),
       ]
       for (const [key, families] of populations) {

@@ -17,7 +17,7 @@ export function mapRegions(
   const mapped = listRegions().map(({ latitude, longitude, classes }) => {
     const sums = moves.sum(classes)
     const largest = (when: 'before' | 'after'): string | null =>
-      sites.name([...sums.bySite(when)].sort(([a, one], [b, other]) => other - one || a - b)[0]![0])
+      sites.name([...sums.bySite(when)].sort(([a, unitsOfA], [b, unitsOfB]) => unitsOfB - unitsOfA || a - b)[0]![0])
     return { latitude, longitude, before: largest('before'), after: largest('after') }
   })
   return mapped.some(({ before, after }) => before !== mapped[0]!.before || after !== mapped[0]!.after) ? mapped : []

@@ -1,6 +1,13 @@
 import type { DemandBody } from '@windrose/api'
 import { composeQuestion, DryRun, type Steering } from '@windrose/nameserver'
-import { type Move, movesBetween, NOBODY, type Outcome, outcomeOf, outcomeOfVariant } from '@windrose/steering'
+import {
+  type ClientMove,
+  type DecisionOutcome,
+  movesBetween,
+  NOBODY,
+  outcomeOfDecision,
+  outcomeOfVariant,
+} from '@windrose/steering'
 import type { RecordedQueries, RecordedQuery } from '../read-query-log.ts'
 import { capacitiesOf } from './check-capacity.ts'
 import { MoveSums } from './move-sums.ts'
@@ -14,14 +21,14 @@ export interface ComparedSides {
 }
 
 /** The demand in recorded queries. */
-export interface Demand {
+export interface RecordedDemand {
   readonly body: DemandBody
   /** The moves of each service, by the name of the service that answers before the change, or otherwise after it. */
   readonly services: ReadonlyMap<string, MoveSums>
 }
 
 /** Replays recorded queries on both states. Each counts as often as it was recorded. */
-export function measureDemand(log: RecordedQueries, sides: ComparedSides, sites: SiteNumbers): Demand {
+export function measureDemand(log: RecordedQueries, sides: ComparedSides, sites: SiteNumbers): RecordedDemand {
   const answering = new LoggedMoves(sides)
   const services = new Map<string, MoveSums>()
   const all = new MoveSums()
@@ -36,12 +43,12 @@ export function measureDemand(log: RecordedQueries, sides: ComparedSides, sites:
     sums.add(found.moves, query.count)
     all.add(found.moves, query.count)
   }
-  return { body: printDemand(log, all, others, { sides, sites }), services }
+  return { body: toDemandBody(log, all, others, { sides, sites }), services }
 }
 
 interface FoundMoves {
   readonly service: string
-  readonly moves: readonly Move[]
+  readonly moves: readonly ClientMove[]
 }
 
 /** Finds the services that answer in both states, and the moves of their clients. Equal comparisons are made once. */
@@ -62,7 +69,7 @@ class LoggedMoves {
     const before = this.#before.steering(question)
     const after = this.#after.steering(question)
     if (before === undefined && after === undefined) return undefined
-    const key = `${query.qtype} ${keyOf(before)} ${keyOf(after)}`
+    const key = `${query.qtype} ${steeringKey(before)} ${steeringKey(after)}`
     const known = this.#known.get(key)
     if (known !== undefined) return known
     const sameBuckets = before?.service.name === after?.service.name
@@ -77,20 +84,22 @@ class LoggedMoves {
   }
 }
 
-function keyOf(steering: Steering | undefined): string {
+function steeringKey(steering: Steering | undefined): string {
   if (steering === undefined) return '-'
   const { service, clientClass, variant } = steering
   return `${service.index} ${clientClass} ${variant ?? ''}`
 }
 
-function outcomeFor(steering: Steering | undefined, { siteOf }: ComparedSides['before']): Outcome {
+function outcomeFor(steering: Steering | undefined, { siteOf }: ComparedSides['before']): DecisionOutcome {
   if (steering === undefined) return { shares: new Map([[NOBODY, 1]]), buckets: undefined }
   const { decision, variant } = steering
   // The client is known here, so if answers are picked by client, its own answer counts.
-  return variant === undefined ? outcomeOf(decision, siteOf) : outcomeOfVariant(decision.variants[variant]!, siteOf)
+  return variant === undefined
+    ? outcomeOfDecision(decision, siteOf)
+    : outcomeOfVariant(decision.variants[variant]!, siteOf)
 }
 
-function printDemand(
+function toDemandBody(
   { queries, bad, badLeftOut }: RecordedQueries,
   all: MoveSums,
   others: number,

@@ -1,6 +1,6 @@
 import type { SimulatedServiceBody, SimulationBody } from '@windrose/api'
 import type { LossPredictor, MeasuredLoads } from '@windrose/guarantees'
-import { partsOf, predictLoads } from '../predict-loads.ts'
+import { predictLoads, serviceLoadShares } from '../predict-loads.ts'
 
 /** Where the clients of a service are before a change, and which of them move. */
 export interface MovedService {
@@ -16,7 +16,7 @@ export function loadsAfter(
 ): SimulationBody['loads'] {
   if (measured === undefined) return []
   const sites = measured.sites.map(({ site, load = null, ...rest }) => ({ ...rest, name: site, load }))
-  const partOf = partsOf(after.answers, services.length)
+  const partOf = serviceLoadShares(after.answers, services.length)
   const moving = services.map(({ service, weighted }) => ({
     ...weighted,
     partOf: (site: string) => partOf(service, site),

@@ -1,5 +1,5 @@
 import type { MoveBody, PopulationBody, SiteShareBody } from '@windrose/api'
-import type { Move } from '@windrose/steering'
+import type { ClientMove } from '@windrose/steering'
 
 /**
  * Sums the moves of many clients.
@@ -8,9 +8,9 @@ import type { Move } from '@windrose/steering'
  * power of two are exact, so the result does not depend on how the address space is divided.
  */
 export class MoveSums {
-  readonly #units: Map<readonly Move[], number> = new Map()
+  readonly #units: Map<readonly ClientMove[], number> = new Map()
 
-  add(moves: readonly Move[], units: number): void {
+  add(moves: readonly ClientMove[], units: number): void {
     this.#units.set(moves, (this.#units.get(moves) ?? 0) + units)
   }
 
@@ -41,7 +41,7 @@ export class MoveSums {
   }
 
   /** The sums in the format of the API. `nameOf` returns the name of a site, or null for no site. */
-  print(nameOf: (site: number) => string | null): PopulationBody {
+  toBody(nameOf: (site: number) => string | null): PopulationBody {
     const { units } = this
     // Weights are not whole numbers, so the sum of all clients may miss `units` in its last digits.
     const shareOf = (sum: number): number => (sum / units > 1 - 1e-13 ? 1 : sum / units)
@@ -79,6 +79,6 @@ function byShare(a: SiteShareBody | MoveBody, b: SiteShareBody | MoveBody): numb
   return b.share - a.share || (nameOf(a) < nameOf(b) ? -1 : 1)
 }
 
-function nameOf(one: SiteShareBody | MoveBody): string {
-  return 'site' in one ? (one.site ?? '') : `${one.from ?? ''} ${one.to ?? ''}`
+function nameOf(share: SiteShareBody | MoveBody): string {
+  return 'site' in share ? (share.site ?? '') : `${share.from ?? ''} ${share.to ?? ''}`
 }

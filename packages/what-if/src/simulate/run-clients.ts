@@ -13,7 +13,7 @@ import { openCensus, orRefusal } from './open-census.ts'
 import { ServiceKinds } from './service-kinds.ts'
 import { ServiceMoves } from './service-moves.ts'
 import { SiteNumbers } from './site-numbers.ts'
-import { unitsOf } from './weigh-clients.ts'
+import { sumUnits } from './weigh-clients.ts'
 
 /** Where clients go, and how many there are: the numbers are the same until the client map or a database changes. */
 export interface CountedClients {
@@ -72,16 +72,16 @@ export async function runClients(
     const movedWeights = movedByCountry()
     const { byCountry, regionsOf } = clients.count(type === 'A' ? 4 : 6)
     const counted = byCountry
-      .map((one, index) => ({ ...one, regions: () => regionsOf(index) }))
+      .map((country, index) => ({ ...country, regions: () => regionsOf(index) }))
       .filter(({ classes }) => classes.length > 0)
-      .sort((a, b) => unitsOf(b.classes) - unitsOf(a.classes) || (a.country < b.country ? -1 : 1))
+      .sort((a, b) => sumUnits(b.classes) - sumUnits(a.classes) || (a.country < b.country ? -1 : 1))
     const countries = counted.map(({ country, classes, regions }) => {
-      const { units, before, after } = moves.sum(classes).print(nameOf)
+      const { units, before, after } = moves.sum(classes).toBody(nameOf)
       const mapped = mapRegions(regions, { before, after }, moves, numbers)
       return [country, { units, before, after, movedWeight: movedWeights.get(country)!, regions: mapped }] as const
     })
-    const all = moves.sum(counted.flatMap(({ classes }) => classes)).print(nameOf)
-    const weighted = { by, ...sums.print(nameOf) }
+    const all = moves.sum(counted.flatMap(({ classes }) => classes)).toBody(nameOf)
+    const weighted = { by, ...sums.toBody(nameOf) }
     const listsAll = services === 'all'
     // Only sites with a capacity have a load to move.
     const movesLoad = drain !== undefined && Boolean(present.measured?.sites.length)
@@ -120,8 +120,8 @@ function moveAll(
       const clients = census.of(before, after)
       const moves = new ServiceMoves(before, after, 'ipv4')
       const { by, sums } = clients.weigh(moves, recent?.get(name))
-      const networks = moves.sum(clients.count(4).byCountry.flatMap(({ classes }) => classes)).print(nameOf)
-      byKind.set(kind, { moves: networks.moves, weighted: { by, ...sums.print(nameOf) } })
+      const networks = moves.sum(clients.count(4).byCountry.flatMap(({ classes }) => classes)).toBody(nameOf)
+      byKind.set(kind, { moves: networks.moves, weighted: { by, ...sums.toBody(nameOf) } })
     }
     return { service: name, ...byKind.get(kind)! }
   })

@@ -4,7 +4,7 @@ import {
   type CompileRefusal,
   type ConfigurationFiles,
   Geographies,
-  type Places,
+  type LocatedDatabases,
   summariseDatabase,
 } from '@windrose/snapshot'
 import { realMachine } from '@windrose/system'
@@ -19,7 +19,7 @@ import {
 import { predictorOf } from '../side.ts'
 import { type ClientSpace, clientSpace } from './client-space.ts'
 import { loadsAfter } from './measured-loads.ts'
-import { simulate } from './simulate.ts'
+import { simulateClients } from './simulate.ts'
 
 /** Simulates changes on the present state of a server, or on a configuration file with every endpoint up. */
 export async function runSimulation(
@@ -39,7 +39,7 @@ export async function runSimulation(
   if ('refusal' in places) return places
   const space = spaceOf(places)
   if ('refusal' in space) return space
-  const simulated = simulate(states.before, states.after, space, whatIf, present.recent)
+  const simulated = simulateClients(states.before, states.after, space, whatIf, present.recent)
   if ('problem' in simulated) return simulated
   return {
     ...describeSides(states, present.health === undefined),
@@ -61,7 +61,7 @@ function noteBrief(services: SimulationBody['services']): readonly string[] {
 }
 
 /** The clients that the databases locate. If a database cannot be read, returns a refusal that names it. */
-function spaceOf({ databases, map }: Places): ClientSpace | CompileRefusal {
+function spaceOf({ databases, map }: LocatedDatabases): ClientSpace | CompileRefusal {
   try {
     return clientSpace(map, mapAllNetworks(databases))
   } catch (error) {
@@ -69,7 +69,7 @@ function spaceOf({ databases, map }: Places): ClientSpace | CompileRefusal {
   }
 }
 
-function databasesOf({ databases }: Places): SimulatedDatabaseBody[] {
+function databasesOf({ databases }: LocatedDatabases): SimulatedDatabaseBody[] {
   return databases.map((database) => {
     const { file, type, precision, builtAt, attribution } = summariseDatabase(database)
     const shown = attribution === '' ? {} : { attribution }

@@ -1,4 +1,4 @@
-import { shapeOf } from '@windrose/guarantees'
+import { serviceShapeKey } from '@windrose/guarantees'
 import {
   allSteps,
   FEW,
@@ -15,13 +15,13 @@ import type { Side } from '../side.ts'
 
 /** Finds the services whose clients move alike between two states, so that the hosts of a template are computed once. */
 export class ServiceKinds {
-  readonly #before: Shapes
-  readonly #after: Shapes
+  readonly #before: ServiceShapes
+  readonly #after: ServiceShapes
   readonly #recent: RecentByService | undefined
 
   constructor(before: Side, after: Side, recent: RecentByService | undefined) {
-    this.#before = new Shapes(before.snapshot.health)
-    this.#after = new Shapes(after.snapshot.health)
+    this.#before = new ServiceShapes(before.snapshot.health)
+    this.#after = new ServiceShapes(after.snapshot.health)
     this.#recent = recent
   }
 
@@ -34,9 +34,9 @@ export class ServiceKinds {
 
 /**
  * Numbers services so that those with one number send the same shares of each class to the same sites. That takes more than
- * `shapeOf`: a proof asks only which sites can be answered, in one view.
+ * `serviceShapeKey`: a proof asks only which sites can be answered, in one view.
  */
-export class Shapes {
+export class ServiceShapes {
   readonly #health: HealthTable
   /** By endpoint: a number for its state in all views. */
   readonly #states: Uint32Array
@@ -63,8 +63,8 @@ export class Shapes {
     }
     const stateOf = (row: number): number => this.#states[row]!
     // Pools that share an overload join one tier, whatever the steps are.
-    if (separatesSites(service) && !isShared) return this.#number(shapeOf(withoutSiteWeights(service), stateOf))
-    return this.#number(isSampled(service, hasCohorts) ? service.name : shapeOf(service, stateOf))
+    if (separatesSites(service) && !isShared) return this.#number(serviceShapeKey(withoutSiteWeights(service), stateOf))
+    return this.#number(isSampled(service, hasCohorts) ? service.name : serviceShapeKey(service, stateOf))
   }
 
   #number(text: string): number {

@@ -1,12 +1,12 @@
 import { decideFor } from '@windrose/nameserver'
 import {
+  type ClientMove,
+  type DecisionOutcome,
   type Endpoint,
   type Family,
-  type Move,
   movesBetween,
   NOBODY,
-  type Outcome,
-  outcomeOf,
+  outcomeOfDecision,
   type Service,
 } from '@windrose/steering'
 import type { Side } from '../side.ts'
@@ -39,7 +39,7 @@ export class ServiceMoves {
     this.#sameBuckets = before.service?.name === after.service?.name
   }
 
-  of(classBefore: number, classAfter: number): readonly Move[] {
+  of(classBefore: number, classAfter: number): readonly ClientMove[] {
     return this.#find(classBefore, classAfter).moves
   }
 
@@ -69,7 +69,7 @@ export class ServiceMoves {
 }
 
 interface KnownMoves {
-  readonly moves: readonly Move[]
+  readonly moves: readonly ClientMove[]
   readonly moved: number
 }
 
@@ -78,7 +78,7 @@ const OUTCOMES = 2 ** 24
 
 interface NumberedOutcome {
   readonly number: number
-  readonly outcome: Outcome
+  readonly outcome: DecisionOutcome
 }
 
 class ClassOutcomes {
@@ -111,14 +111,15 @@ class ClassOutcomes {
     if (service === undefined) return this.#number(NOWHERE)
     const decision = decideFor(side.snapshot, { service: service.index, isIpv6: this.#family === 'ipv6', clientClass })
     // An alias whose name lacks this family is answered without an address.
-    const groupOf = (one: Endpoint): number => (one.resolved?.[this.#family] === false ? NOBODY : siteOf(one))
+    const groupOf = (endpoint: Endpoint): number =>
+      endpoint.resolved?.[this.#family] === false ? NOBODY : siteOf(endpoint)
     const numbered = this.#byVariants.getOrInsertComputed(decision.variants, () =>
-      this.#number(outcomeOf(decision, groupOf)),
+      this.#number(outcomeOfDecision(decision, groupOf)),
     )
     return numbered
   }
 
-  #number(outcome: Outcome): NumberedOutcome {
+  #number(outcome: DecisionOutcome): NumberedOutcome {
     const { shares, buckets } = outcome
     const splits = [shares, ...(buckets?.splits ?? [])].map((split) => [...split].join(' '))
     const key = `${splits.join(';')} ${buckets?.table.join() ?? ''}`
@@ -127,4 +128,4 @@ class ClassOutcomes {
   }
 }
 
-const NOWHERE: Outcome = { shares: new Map([[NOBODY, 1]]), buckets: undefined }
+const NOWHERE: DecisionOutcome = { shares: new Map([[NOBODY, 1]]), buckets: undefined }

@@ -5,7 +5,7 @@ import { realMachine } from '@windrose/system'
 import type { Clock } from '../clock.ts'
 import { compareStates, presentFromFile, type WhatIfRefusal } from '../compare-states.ts'
 import { clientSpace } from './client-space.ts'
-import { simulate } from './simulate.ts'
+import { simulateClients } from './simulate.ts'
 
 /** The share of a service's clients, 0 to 1, that move to other sites with another database. */
 export interface MovedShare {
@@ -38,7 +38,7 @@ export async function runDatabaseSimulation(
   if (!('before' in before)) return before
   if (!('before' in after)) return after
   const space = clientSpace(places.map, mapAllNetworks(places.databases))
-  const simulated = simulate(before.before, after.before, space, SimulationRequest.parse({}))
+  const simulated = simulateClients(before.before, after.before, space, SimulationRequest.parse({}))
   if ('problem' in simulated) return simulated
   return simulated.services.map(({ service, ipv4, ipv6 }) => ({ service, ipv4: ipv4.moved, ipv6: ipv6.moved }))
 }

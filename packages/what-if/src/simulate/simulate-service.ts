@@ -1,6 +1,6 @@
 import type { FamiliesBody, SimulatedServiceBody } from '@windrose/api'
 import type { Family, Service } from '@windrose/steering'
-import type { Clients } from './census.ts'
+import type { ClientCounts } from './census.ts'
 import { checkCapacity } from './check-capacity.ts'
 import type { ClientSpace } from './client-space.ts'
 import type { CountByClass } from './count-classes.ts'
@@ -29,7 +29,7 @@ export function simulateService(
   { before, after, recent, isBrief }: ComparedService,
   family: Family,
   space: ClientSpace,
-  clients: Clients,
+  clients: ClientCounts,
   sites: SiteNumbers,
 ): SimulatedKind {
   const moves = new ServiceMoves(before, after, family)
@@ -38,21 +38,21 @@ export function simulateService(
     ipv4: moves.sum(pick(counts.ipv4)),
     ipv6: moves.sum(pick(counts.ipv6)),
   })
-  const print = ({ ipv4, ipv6 }: SummedFamilies): FamiliesBody => ({
-    ipv4: ipv4.print((site) => sites.name(site)),
-    ipv6: ipv6.print((site) => sites.name(site)),
+  const toFamiliesBody = ({ ipv4, ipv6 }: SummedFamilies): FamiliesBody => ({
+    ipv4: ipv4.toBody((site) => sites.name(site)),
+    ipv6: ipv6.toBody((site) => sites.name(site)),
   })
   const all = sumFamilies(({ countries }) => countries.flat())
   const { by, sums: weighted, movedByCountry } = clients.weigh(moves, recent)
   const totals = {
     sites: [...new Set([before.service, after.service].flatMap((service) => (service ? siteNamesOf(service) : [])))],
-    ...print(all),
+    ...toFamiliesBody(all),
     weighted: {
       by,
-      ...weighted.print((site) => sites.name(site)),
+      ...weighted.toBody((site) => sites.name(site)),
       capacity: checkCapacity(weighted, [before, after], sites),
     },
-    named: print(sumFamilies(({ named }) => named)),
+    named: toFamiliesBody(sumFamilies(({ named }) => named)),
     capacity: checkCapacity(all.ipv4, [before, after], sites),
   }
   if (isBrief) return { ...totals, ...BRIEF }
@@ -69,12 +69,12 @@ export function simulateService(
     countries: countries
       .filter(({ sums: { ipv4, ipv6 } }) => ipv4.units > 0 || ipv6.units > 0)
       .map(({ country, index, sums }) => {
-        const families = print(sums)
+        const families = toFamiliesBody(sums)
         const regions = mapRegions(() => counts.ipv4.regionsOf(index), families.ipv4, moves, sites)
         return { country, ...families, movedWeight: movedWeights.get(country)!, regions }
       })
       .sort((a, b) => b.ipv4.units - a.ipv4.units || (a.country < b.country ? -1 : 1)),
-    networks: networks.first.map(({ network, ...sums }) => ({ ...network, ...print(sums) })),
+    networks: networks.first.map(({ network, ...sums }) => ({ ...network, ...toFamiliesBody(sums) })),
     networksLeftOut: networks.leftOut,
   }
 }

@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { type PopulationBody, readRequest, type SimulationBody, SimulationRequest } from '@windrose/api'
+import { type PopulationBody, parseRequest, type SimulationBody, SimulationRequest } from '@windrose/api'
 import { composeMmdb, type MmdbRecord, POPULATIONS } from '@windrose/geo'
 import { readPrefix } from '@windrose/ip'
 import { Geographies } from '@windrose/snapshot'
@@ -67,7 +67,7 @@ zones:
 `
 
 async function simulate(request: object, file = 'windrose.yaml'): Promise<SimulationBody> {
-  const read = readRequest(SimulationRequest, request)
+  const read = parseRequest(SimulationRequest, request)
   if ('problem' in read) throw new Error(read.problem)
   const result = await runSimulation(join(folder, file), read.value, CLOCK)
   if ('problem' in result) throw new Error(result.problem)
@@ -144,11 +144,11 @@ describe('a simulation', () => {
     expect(changes).toEqual(['kill fra'])
     expect(sites).toEqual(['fra', 'iad'])
     expect(ipv4.moves).toEqual([{ from: 'fra', to: 'iad', share: 257 / 448 }])
-    expect(countries.map((one) => [one.country, shares(one.ipv4), one.ipv4.moved])).toEqual([
+    expect(countries.map((row) => [row.country, shares(row.ipv4), row.ipv4.moved])).toEqual([
       ['DE', '256: fra 1 > iad 1', 1],
       ['US', `192: iad ${191 / 192}, fra ${1 / 192} > iad 1`, 1 / 192],
     ])
-    expect(networks.map((one) => [one.asn, one.organisation, one.ipv4.units, one.ipv4.moved])).toEqual([
+    expect(networks.map((row) => [row.asn, row.organisation, row.ipv4.units, row.ipv4.moved])).toEqual([
       [64500, 'Big', 128, 1],
       [64501, 'Small', 1, 1],
       [64502, 'Far', 1, 1],

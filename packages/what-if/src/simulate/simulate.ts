@@ -18,7 +18,7 @@ type SimulatedClients = Pick<SimulationBody, 'type' | 'sites' | 'services' | 'de
  * Computes where the clients of services go in two states, or says what is wrong with the question. It is a pure function, and exact: each
  * class is decided once, and its clients are counted, not sampled.
  */
-export function simulate(
+export function simulateClients(
   before: Side,
   after: Side,
   space: ClientSpace,
@@ -48,7 +48,7 @@ export function simulate(
       firsts.set(kind, { name, simulated: simulateService(own, family, space, clients, numbers) })
     }
     const first = firsts.get(kind)!
-    const queries = demand?.services.get(name)?.print((site) => numbers.name(site))
+    const queries = demand?.services.get(name)?.toBody((site) => numbers.name(site))
     return {
       service: name,
       serviceAfter: is?.name ?? null,

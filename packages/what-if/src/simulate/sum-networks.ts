@@ -1,11 +1,11 @@
-import type { AllNetworks, Network } from '@windrose/geo'
+import type { AllNetworks, AutonomousSystem } from '@windrose/geo'
 import type { NetworkCount } from './count-clients.ts'
 import { MoveSums } from './move-sums.ts'
 import type { ServiceMoves } from './service-moves.ts'
 
 /** A network, and the sites that its clients get. */
 interface SummedNetwork {
-  readonly network: Network
+  readonly network: AutonomousSystem
   readonly ipv4: MoveSums
   readonly ipv6: MoveSums
 }

@@ -1,5 +1,5 @@
 import { POPULATIONS } from '@windrose/geo'
-import { unitsOf, weighClients } from './weigh-clients.ts'
+import { sumUnits, weighClients } from './weigh-clients.ts'
 
 const row = (before: number, units: number, after = before) => ({ before, after, units })
 const { DE, US } = POPULATIONS
@@ -42,5 +42,5 @@ test('queries of clients in no country keep their class, or follow their network
     elsewhere: [[row(0, 9, 4), row(1, 9, 4), row(3, 1, 8)]],
   })
   expect(all).toEqual([row(1, 10), row(3, 30, 8), row(0, 7)])
-  expect(countries.map(unitsOf)).toEqual([10, 0])
+  expect(countries.map(sumUnits)).toEqual([10, 0])
 })

@@ -66,15 +66,16 @@ const populations = new WeakMap<readonly CountryClasses[], WeighedClients>()
 function byPopulation(countries: readonly CountryClasses[]): WeighedClients {
   const known = countries.filter(({ country, classes }) => Object.hasOwn(POPULATIONS, country) && classes.length > 0)
   const people = known.reduce((sum, { country }) => sum + POPULATIONS[country]!, 0)
-  const average = people === 0 ? 1 : people / unitsOf(known.flatMap(({ classes }) => classes))
-  const weighed = countries.map((one) => {
-    const each = people > 0 && known.includes(one) ? POPULATIONS[one.country]! / unitsOf(one.classes) : average
-    return each === 0 ? [] : one.classes.map((row) => ({ ...row, units: row.units * each }))
+  const average = people === 0 ? 1 : people / sumUnits(known.flatMap(({ classes }) => classes))
+  const weighed = countries.map((country) => {
+    const each =
+      people > 0 && known.includes(country) ? POPULATIONS[country.country]! / sumUnits(country.classes) : average
+    return each === 0 ? [] : country.classes.map((row) => ({ ...row, units: row.units * each }))
   })
   return { by: people === 0 ? 'networks' : 'population', countries: weighed, all: weighed.flat() }
 }
 
 /** The number of clients in all of these classes together. */
-export function unitsOf(classes: readonly ClassCount[]): number {
+export function sumUnits(classes: readonly ClassCount[]): number {
   return classes.reduce((sum, { units }) => sum + units, 0)
 }

@@ -33,14 +33,14 @@ export async function trySources(
   const changed = changedSources(before, after)
   if (changed.length === 0) return { sources: [], added }
   const results = typeof read === 'string' ? [] : await readInTime(changed.slice(0, TRIAL_LIMITS.targets), read)
-  const lists = new Map<string, AddedEndpoint[]>(changed.map((declared) => [keyOf(declared), []]))
-  for (const one of added) lists.get(keyOf(one))?.push(one)
+  const lists = new Map<string, AddedEndpoint[]>(changed.map((declared) => [sourceKey(declared), []]))
+  for (const endpoint of added) lists.get(sourceKey(endpoint))?.push(endpoint)
   const replaced = new Map<string, readonly AddedEndpoint[]>()
   const sources = changed.map((declared, i): PlannedSourceBody => {
-    const key = keyOf(declared)
+    const key = sourceKey(declared)
     const result = results[i]
     const { service, site, source } = declared
-    const old = new Map(lists.get(key)!.map((one) => [one.address, one]))
+    const old = new Map(lists.get(key)!.map((endpoint) => [endpoint.address, endpoint]))
     const kept = { source: key, endpoints: old.size, added: 0, removed: 0 }
     if (result === undefined) {
       const limit =
@@ -54,7 +54,7 @@ export async function trySources(
       old.has(address) ? (old.get(address)!.since ?? 0) : Number.MAX_VALUE
     replaced.set(
       key,
-      endpoints.map((one) => ({ ...one, service, site, source, since: sinceOf(one) })),
+      endpoints.map((endpoint) => ({ ...endpoint, service, site, source, since: sinceOf(endpoint) })),
     )
     const staying = endpoints.filter(({ address }) => old.has(address)).length
     const counts = { endpoints: endpoints.length, added: endpoints.length - staying, removed: old.size - staying }
@@ -62,13 +62,13 @@ export async function trySources(
   })
   return {
     sources: sources.sort((a, b) => ORDER.indexOf(a.outcome) - ORDER.indexOf(b.outcome)),
-    added: [...added.filter((one) => !replaced.has(keyOf(one))), ...[...replaced.values()].flat()],
+    added: [...added.filter((endpoint) => !replaced.has(sourceKey(endpoint))), ...[...replaced.values()].flat()],
   }
 }
 
 const ORDER: readonly PlannedSourceBody['outcome'][] = ['failed', 'not read', 'read']
 
-function keyOf({ service, site, source }: Pick<AddedEndpoint, 'service' | 'site' | 'source'>): string {
+function sourceKey({ service, site, source }: Pick<AddedEndpoint, 'service' | 'site' | 'source'>): string {
   return `${service}/${site}/${source}`
 }
 
@@ -79,8 +79,8 @@ function keyOf({ service, site, source }: Pick<AddedEndpoint, 'service' | 'site'
 export function changedSources(before: Configuration, after: Configuration): readonly DeclaredSource[] {
   const from = dirname(resolve(after.file))
   const to = dirname(resolve(before.file))
-  const withResolvers = (one: DeclaredSource, { server }: Configuration): DeclaredSource =>
-    one.kind === 'srv' && one.resolvers.length === 0 ? { ...one, resolvers: server.resolvers } : one
+  const withResolvers = (declared: DeclaredSource, { server }: Configuration): DeclaredSource =>
+    declared.kind === 'srv' && declared.resolvers.length === 0 ? { ...declared, resolvers: server.resolvers } : declared
   return [...after.declaredSources].flatMap(([key, given]) => {
     const isRelative = given.kind === 'file' && !isAbsolute(given.origin)
     const is = isRelative ? { ...given, file: resolve(to, relative(from, given.file)) } : withResolvers(given, after)
@@ -96,5 +96,5 @@ async function readInTime(
 ): Promise<readonly (Awaited<ReturnType<ReadSource>> | undefined)[]> {
   const signal = AbortSignal.timeout(TRIAL_LIMITS.seconds * 1000)
   const late = new Promise<undefined>((end) => signal.addEventListener('abort', () => end(undefined)))
-  return Promise.all(sources.map((one) => Promise.race([read(one), late])))
+  return Promise.all(sources.map((source) => Promise.race([read(source), late])))
 }

@@ -1,4 +1,4 @@
-import { Blocks, createBlock, listBlocks } from '../image/block.ts'
+import { BlockViews, createBlock, listBlocks } from '../image/block.ts'
 import { BuildCache } from './build-cache.ts'
 
 function blockOf(words: number, value: number) {
@@ -24,7 +24,7 @@ test('puts small blocks into a few buffers, each at a cache line, and leaves a l
   expect(cache.keep('large', large).image).toBe(large.image)
   const list = listBlocks(small)
   expect(list.buffers.length).toBeLessThan(12)
-  const blocks = new Blocks(list)
+  const blocks = new BlockViews(list)
   const read = small.map((_, i) => [blocks.at(i).words[49], blocks.at(i).octets[2], blocks.at(i).words.byteOffset % 64])
   expect(read).toEqual(small.map((_, i) => [i, i % 256, 0]))
 })

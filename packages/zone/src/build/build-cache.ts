@@ -1,4 +1,4 @@
-import { type Block, type BlockList, Blocks, copyBlock, listBlocks } from '../image/block.ts'
+import { type Block, type BlockList, BlockViews, copyBlock, listBlocks } from '../image/block.ts'
 
 /** Something that is expensive to make, and whose bulk is one block. All else in it must survive JSON. */
 export interface Built {
@@ -21,14 +21,14 @@ export interface KeptBuilds {
  * Small blocks are moved into common buffers: Node takes time with the square of the number of shared buffers in a message.
  */
 export class BuildCache {
-  readonly #images: Blocks | undefined
+  readonly #images: BlockViews | undefined
   readonly #before = new Map<string, { readonly index: number; readonly facts: object }>()
   readonly #kept = new Map<string, Built>()
   #slab = new SharedArrayBuffer(0)
   #used = 0
 
   constructor(before?: KeptBuilds) {
-    this.#images = before && new Blocks(before.images)
+    this.#images = before && new BlockViews(before.images)
     const listed = JSON.parse(before?.facts ?? '[]') as readonly (readonly [string, object])[]
     for (const [index, [key, facts]] of listed.entries()) this.#before.set(key, { index, facts })
   }

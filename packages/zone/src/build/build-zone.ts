@@ -159,10 +159,10 @@ function settleTree(tree: ZoneTree): Problem[] {
  */
 function isSettled({ table, rows }: ZoneTree, first: number, end: number): boolean {
   if (end - first > PAIRWISE_MAX) return false
-  for (let one = first + 1; one < end; one++) {
-    if (table.ttl(rows[one]!) !== table.ttl(rows[first]!)) return false
-    for (let other = first; other < one; other++) {
-      if (table.hasLikeRdata(rows[one]!, rows[other]!)) return false
+  for (let position = first + 1; position < end; position++) {
+    if (table.ttl(rows[position]!) !== table.ttl(rows[first]!)) return false
+    for (let other = first; other < position; other++) {
+      if (table.hasLikeRdata(rows[position]!, rows[other]!)) return false
     }
   }
   return true

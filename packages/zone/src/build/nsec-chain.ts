@@ -7,7 +7,7 @@ import { QnameScan, scanQname } from '../lookup/qname-scan.ts'
 import { grown } from './grow.ts'
 
 /** The NSEC chain of a signed zone. */
-export interface Chain {
+export interface NsecChain {
   /** Its nodes, in canonical order. */
   readonly nodes: Int32Array
   /** The CanonicalKey of each node of the zone, one after the other; empty for nodes that are not in the chain. */
@@ -20,7 +20,7 @@ export interface Chain {
  * Adds an NSEC record to every name that has records or is steered (RFC 4035 section 2.3), except names below a zone cut or a
  * DNAME.
  */
-export function addChain(zone: CheckedZone, soa: FileRr): Chain {
+export function addChain(zone: CheckedZone, soa: FileRr): NsecChain {
   const { tree } = zone
   const chain = sortChain(zone)
   const { nodes } = chain
@@ -36,7 +36,7 @@ export function addChain(zone: CheckedZone, soa: FileRr): Chain {
   return chain
 }
 
-function sortChain({ tree, hiddenBy }: CheckedZone): Chain {
+function sortChain({ tree, hiddenBy }: CheckedZone): NsecChain {
   const { names } = tree
   const view = new DataView(names.octets.buffer)
   const scan = new QnameScan()

@@ -77,12 +77,12 @@ export class RecordTable {
   }
 
   /** Whether two rows have the same rdata, if the case of letters is ignored. */
-  hasLikeRdata(one: number, other: number): boolean {
-    const length = this.rdataLength(one)
-    if (length !== this.rdataLength(other)) return false
+  hasLikeRdata(row: number, otherRow: number): boolean {
+    const length = this.rdataLength(row)
+    if (length !== this.rdataLength(otherRow)) return false
     const octets = this.#octets
-    const a = this.#start(one)
-    const b = this.#start(other)
+    const a = this.#start(row)
+    const b = this.#start(otherRow)
     for (let i = 0; i < length; i++) {
       if (LOWER_CASE[octets[a + i]!] !== LOWER_CASE[octets[b + i]!]) return false
     }

@@ -17,7 +17,7 @@ import {
   zoneSoa,
 } from '../image/image.ts'
 import { APEX } from '../image/layout.ts'
-import { nodeName, rdataOf, rrsetRecords } from '../image/records.ts'
+import { copyRdataOf, nodeName, rrsetRecords } from '../image/records.ts'
 import { findName, recordsAt } from '../lookup/lookup.ts'
 import { linkZones } from '../lookup/zone-set.ts'
 import { nameOf, zoneOf } from '../testing/zones.ts'
@@ -67,7 +67,7 @@ describe('an image', () => {
   test('holds the records of an RRset in the order of the file', () => {
     const rrset = nodeRrset(image, node('www.deep.example.org.'), Rtype.A)
     expect([rrsetSize(image, rrset), rrsetTtl(image, rrset)]).toEqual([2, 60])
-    expect([[...rdataOf(image, rrset, 0)], [...rdataOf(image, rrset, 1)]]).toEqual([
+    expect([[...copyRdataOf(image, rrset, 0)], [...copyRdataOf(image, rrset, 1)]]).toEqual([
       [192, 0, 2, 1],
       [192, 0, 2, 2],
     ])
@@ -89,7 +89,7 @@ describe('an image', () => {
   test('finds glue below a cut, and marks it as not authoritative', () => {
     const glue = node('ns.sub.example.org.')
     const rrset = nodeRrset(image, glue, Rtype.AAAA)
-    expect([...rdataOf(image, rrset, 0)]).toEqual([0x20, 1, 0x0d, 0xb8, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0x53])
+    expect([...copyRdataOf(image, rrset, 0)]).toEqual([0x20, 1, 0x0d, 0xb8, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0x53])
     expect(nodeCut(image, glue)).toBe(node('sub.example.org.'))
     expect(nodeCut(image, node('sub.example.org.'))).toBe(node('sub.example.org.'))
     expect(nodeCut(image, node('example.org.'))).toBe(-1)

@@ -18,7 +18,7 @@ import * as Layout from '../image/layout.ts'
 import { APEX } from '../image/layout.ts'
 import { effectiveTtl, negativeTtlOf } from '../image/negative-ttl.ts'
 import { homeSlot, slotsFor } from '../lookup/hash-name.ts'
-import type { Chain } from './nsec-chain.ts'
+import type { NsecChain } from './nsec-chain.ts'
 import { RrsetHash } from './rrset-hash.ts'
 import type { ZoneTree } from './zone-tree.ts'
 
@@ -29,7 +29,7 @@ type ZoneImage = Layout.ZoneImage
  *
  * The octets have the names in lower case, the names as written if they differ, the keys of the chain, and then the rdata.
  */
-export function writeImage(zone: CheckedZone, chain: Chain | undefined): ZoneImage {
+export function writeImage(zone: CheckedZone, chain: NsecChain | undefined): ZoneImage {
   const { tree } = zone
   const written = tree.names.octets
   const writtenAt = isFolded(written) ? 0 : written.length
@@ -60,7 +60,7 @@ function isFolded(octets: Uint8Array): boolean {
 }
 
 /** An image of the right size, with the sizes and offsets in its header. */
-function allocate(tree: ZoneTree, chain: Chain | undefined, rdataAt: number): ZoneImage {
+function allocate(tree: ZoneTree, chain: NsecChain | undefined, rdataAt: number): ZoneImage {
   const { names, table, rows } = tree
   let rrsets = 0
   let octets = rdataAt
@@ -163,7 +163,7 @@ function writeIndex({ words }: ZoneImage, { names }: ZoneTree): void {
   }
 }
 
-function writeChain(image: ZoneImage, { nodes, keys, starts }: Chain, keysAt: number): void {
+function writeChain(image: ZoneImage, { nodes, keys, starts }: NsecChain, keysAt: number): void {
   const { words, octets } = image
   octets.set(keys, keysAt)
   for (const [link, node] of nodes.entries()) {

@@ -2,7 +2,7 @@ import { formatName, isWithin, Rtype } from '@windrose/dns'
 import type { Problem } from '@windrose/text'
 import { APEX } from '../image/layout.ts'
 import { type CheckedZone, formatOccluder, occludingRecord } from './occlusion.ts'
-import { formatPosition, formatTypes, warn } from './zone-problem.ts'
+import { formatPosition, formatTypes, zoneWarning } from './zone-problem.ts'
 
 /**
  * Warns of records that can never be answered: records below a DNAME (RFC 6672 section 2.4), and records at or below a zone cut
@@ -46,7 +46,7 @@ function checkHidden(zone: CheckedZone, node: number, occluder: number, seen: Re
   const { owner, position } = occludingRecord(zone, occluder)
   const where = node === occluder ? 'is delegated' : `is below the ${formatOccluder(kind)} at ${formatName(owner)}`
   return [
-    warn(hidden[0]!.position, {
+    zoneWarning(hidden[0]!.position, {
       message: `${formatName(tree.owner(node))} ${where} (${formatPosition(position)}); these records are never served: ${formatTypes(hidden)}`,
       hint:
         kind === 'cut'

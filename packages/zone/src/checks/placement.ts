@@ -4,7 +4,7 @@ import type { ZoneTree } from '../build/zone-tree.ts'
 import { APEX } from '../image/layout.ts'
 import { standsBesideCname } from '../lookup/lookup.ts'
 import type { CheckedZone } from './occlusion.ts'
-import { formatTypes, refuse, warn } from './zone-problem.ts'
+import { formatTypes, zoneError, zoneWarning } from './zone-problem.ts'
 
 /**
  * Checks that there is one SOA record at the apex and none elsewhere, and that the apex has NS records (RFC 1034 section 4.2.1, RFC 1035
@@ -16,7 +16,7 @@ export function checkApex(tree: ZoneTree, position: Position): Problem[] {
   const problems: Problem[] = []
   if (soas.length === 0) {
     problems.push(
-      refuse(position, {
+      zoneError(position, {
         message: `the zone ${apex} has no SOA record`,
         hint: `begin the file with one, such as: ${apex} 3600 IN SOA ns1.${suffix(apex)} hostmaster.${suffix(apex)} 1 7200 1800 1209600 300`,
       }),
@@ -24,14 +24,14 @@ export function checkApex(tree: ZoneTree, position: Position): Problem[] {
   }
   for (const soa of soas.slice(1)) {
     problems.push(
-      refuse(soa.position, { message: `the zone ${apex} has more than one SOA record`, hint: 'keep one of them' }),
+      zoneError(soa.position, { message: `the zone ${apex} has more than one SOA record`, hint: 'keep one of them' }),
     )
   }
   for (const node of tree.nodesWith(Rtype.SOA)) {
     if (node === APEX) continue
     for (const soa of tree.recordsOfType(node, Rtype.SOA)) {
       problems.push(
-        refuse(soa.position, {
+        zoneError(soa.position, {
           message: `the SOA record of ${formatName(soa.owner)} is not at the apex, ${apex}`,
           hint: 'check the owner, or make the name a zone of its own',
         }),
@@ -40,7 +40,7 @@ export function checkApex(tree: ZoneTree, position: Position): Problem[] {
   }
   if (!tree.has(APEX, Rtype.NS)) {
     problems.push(
-      refuse(soas[0]?.position ?? position, {
+      zoneError(soas[0]?.position ?? position, {
         message: `the zone ${apex} has no NS record at its apex`,
         hint: `name its servers, such as: ${apex} 3600 IN NS ns1.${suffix(apex)}`,
       }),
@@ -69,7 +69,7 @@ function checkCname(tree: ZoneTree, node: number): Problem[] {
   const problems: Problem[] = []
   if (second !== undefined) {
     problems.push(
-      refuse(second.position, {
+      zoneError(second.position, {
         message: `${owner} has more than one CNAME record`,
         hint: 'a name has one CNAME record at most',
       }),
@@ -78,7 +78,7 @@ function checkCname(tree: ZoneTree, node: number): Problem[] {
   const beside = tree.recordsAt(node, (rtype) => rtype !== Rtype.CNAME && !standsBesideCname(rtype))
   if (beside.length > 0) {
     problems.push(
-      refuse(cname!.position, {
+      zoneError(cname!.position, {
         message: `${owner} has a CNAME record and others: ${formatTypes(beside)}`,
         hint: 'a CNAME cannot coexist with other records: keep either it or the others',
       }),
@@ -91,7 +91,7 @@ function checkDname(tree: ZoneTree, node: number): Problem[] {
   const [, second] = tree.recordsOfType(node, Rtype.DNAME)
   if (second === undefined) return []
   const message = `${formatName(tree.owner(node))} has more than one DNAME record`
-  return [refuse(second.position, { message, hint: 'the names below a name can lead to one name only' })]
+  return [zoneError(second.position, { message, hint: 'the names below a name can lead to one name only' })]
 }
 
 /** Reports what a wildcard cannot do: delegate (RFC 4592 section 4.2), or redirect the names that it matches (section 4.4). */
@@ -103,7 +103,7 @@ export function checkWildcards({ tree, hiddenBy }: CheckedZone): Problem[] {
     const [ns] = tree.recordsOfType(node, Rtype.NS)
     if (ns !== undefined) {
       problems.push(
-        refuse(ns.position, {
+        zoneError(ns.position, {
           message: `${owner} has NS records, but a wildcard cannot delegate`,
           hint: 'delegate each name separately',
         }),
@@ -112,7 +112,7 @@ export function checkWildcards({ tree, hiddenBy }: CheckedZone): Problem[] {
     const [dname] = tree.recordsOfType(node, Rtype.DNAME)
     if (dname !== undefined) {
       problems.push(
-        warn(dname.position, {
+        zoneWarning(dname.position, {
           message: `the DNAME of ${owner} redirects only names below a literal asterisk`,
           hint: 'put the DNAME at the name above, or use a wildcard CNAME',
         }),
@@ -125,13 +125,13 @@ export function checkWildcards({ tree, hiddenBy }: CheckedZone): Problem[] {
 /** Why a record is left out: its name is outside the zone, or it belongs to the parent zone. Undefined for all others. */
 export function findMisfit(apex: Name, record: FileRr): Problem | undefined {
   if (!isWithin(record.owner, apex)) {
-    return warn(record.position, {
+    return zoneWarning(record.position, {
       message: `${formatName(record.owner)} is not in the zone ${formatName(apex)}; the record is left out`,
       hint: 'check the $ORIGIN and the final dot of the name',
     })
   }
   if (record.rtype === Rtype.DS && equalNames(record.owner, apex)) {
-    return warn(record.position, {
+    return zoneWarning(record.position, {
       message: `a DS record of ${formatName(apex)} belongs in its parent's zone (RFC 4035 section 2.4); the record is left out`,
       hint: 'hand it to the operator of the parent zone',
     })

@@ -4,13 +4,13 @@ import { APEX } from '../image/layout.ts'
 import type { CheckedZone, Occluder } from './occlusion.ts'
 
 /** What a query for a record's target would find in this zone. */
-export type Target =
+export type ResolvedTarget =
   | { readonly kind: 'outside' | 'missing' }
   | { readonly kind: 'hidden'; readonly by: Occluder }
   | { readonly kind: 'found'; readonly node: number }
 
 /** Finds a name in its zone in the same way as a query, including wildcards. */
-export function resolveTarget({ tree, occluders, hiddenBy }: CheckedZone, name: Name): Target {
+export function resolveTarget({ tree, occluders, hiddenBy }: CheckedZone, name: Name): ResolvedTarget {
   if (!isWithin(name, tree.owner(APEX))) return { kind: 'outside' }
   const exact = tree.names.find(name)
   let encloser = exact

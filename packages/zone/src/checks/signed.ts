@@ -1,7 +1,7 @@
 import { formatRtype, isMadeBySigner, Rtype } from '@windrose/dns'
 import type { Problem } from '@windrose/text'
 import type { ZoneTree } from '../build/zone-tree.ts'
-import { refuse } from './zone-problem.ts'
+import { zoneError } from './zone-problem.ts'
 
 /**
  * Refuses a zone file that is already signed: its signatures do not cover the records of steered names, and its NSEC chain may
@@ -17,7 +17,7 @@ export function checkSigned({ table }: ZoneTree, isSigned: boolean): Problem[] {
   const [first] = signatures
   if (first !== undefined) {
     return [
-      refuse(table.position(first), {
+      zoneError(table.position(first), {
         message: `the file is signed already (${signatures.length} RRSIG records): presigned zones are not supported`,
         hint: 'have windrose sign with the same keys: "windrose keys dnssec import", and "dnssec.keys" in the zone',
       }),
@@ -26,7 +26,7 @@ export function checkSigned({ table }: ZoneTree, isSigned: boolean): Problem[] {
   const [chain] = made
   if (!isSigned || chain === undefined) return []
   return [
-    refuse(table.position(chain), {
+    zoneError(table.position(chain), {
       message: `windrose signs the zone and makes its NSEC records, but the file has an ${formatRtype(table.rtype(chain))} record`,
       hint: 'use the file as it was before signing',
     }),

@@ -5,7 +5,7 @@ import { APEX } from '../image/layout.ts'
 import { isChallenge, type SteeredName } from '../zone.ts'
 import { type CheckedZone, formatOccluder, occludingRecord } from './occlusion.ts'
 import { findWildcard } from './resolve-target.ts'
-import { formatPosition, formatTypes, refuse } from './zone-problem.ts'
+import { formatPosition, formatTypes, zoneError } from './zone-problem.ts'
 
 /** The steered names that are in the zone, and a problem for each name that is not. */
 export function siftSteered(
@@ -14,7 +14,7 @@ export function siftSteered(
 ): { readonly steered: readonly SteeredName[]; readonly problems: readonly Problem[] } {
   const outside = steered.filter(({ owner }) => !isWithin(owner, apex))
   const problems = outside.map((name) =>
-    refuse(name.position, {
+    zoneError(name.position, {
       message: `${formatSteered(name)} is not in the zone ${formatName(apex)}`,
       hint: 'names without a final dot are relative to the zone',
     }),
@@ -38,7 +38,7 @@ export function checkSteered(zone: CheckedZone): Problem[] {
 
 function checkTwice(first: SteeredName, others: readonly SteeredName[]): Problem[] {
   return others.map(({ owner, position }) =>
-    refuse(position, {
+    zoneError(position, {
       message: `${formatName(owner)} is steered twice, also at ${formatPosition(first.position)}`,
       hint: 'a name is steered by one service',
     }),
@@ -49,7 +49,7 @@ function checkBeside(tree: ZoneTree, node: number, { owner, position }: SteeredN
   const beside = tree.recordsAt(node, (rtype) => NOT_BESIDE_STEERED.has(rtype))
   if (beside.length === 0) return []
   return [
-    refuse(position, {
+    zoneError(position, {
       message: `${formatName(owner)} is steered, but has records in the zone file: ${formatTypes(beside)} (${formatPosition(beside[0]!.position)})`,
       hint: 'remove them, or do not steer the name; other types, such as MX and TXT, are allowed',
     }),
@@ -59,7 +59,7 @@ function checkBeside(tree: ZoneTree, node: number, { owner, position }: SteeredN
 function checkBelow(zone: CheckedZone, occluder: number, name: SteeredName): Problem {
   const what = formatOccluder(zone.occluders.get(occluder))
   const record = occludingRecord(zone, occluder)
-  return refuse(name.position, {
+  return zoneError(name.position, {
     message: `${formatSteered(name)} is below the ${what} at ${formatName(record.owner)} (${formatPosition(record.position)})`,
     hint: `names below a ${what} are never answered from this zone`,
   })
@@ -67,7 +67,7 @@ function checkBelow(zone: CheckedZone, occluder: number, name: SteeredName): Pro
 
 function checkAtCut(zone: CheckedZone, cut: number, name: SteeredName): Problem {
   const record = occludingRecord(zone, cut)
-  return refuse(name.position, {
+  return zoneError(name.position, {
     message: `${formatSteered(name)} is delegated (${formatPosition(record.position)})`,
     hint: 'steer it in the zone that it is delegated to, or remove the NS records',
   })
@@ -88,7 +88,7 @@ function checkChallenge(tree: ZoneTree, node: number, { owner, position }: Steer
   const beside = tree.recordsAt(node, (rtype) => REPLACED.has(rtype))
   if (beside.length > 0) {
     const message = `${formatName(owner)} is set at run time, but has records in the zone file: ${formatTypes(beside)} (${formatPosition(beside[0]!.position)})`
-    return [refuse(position, { message, hint: 'remove them, or remove the name from "acme"' })]
+    return [zoneError(position, { message, hint: 'remove them, or remove the name from "acme"' })]
   }
   for (let below = node; names.parent(below) > APEX; below = names.parent(below)) {
     const above = names.parent(below)
@@ -98,7 +98,7 @@ function checkChallenge(tree: ZoneTree, node: number, { owner, position }: Steer
     if (hasSibling(tree, below)) break
     const name = formatName(tree.owner(above))
     const message = `the ACME name ${formatName(owner)} would take ${name} from the wildcard ${formatName(tree.owner(wildcard))}`
-    return [refuse(position, { message, hint: `steer ${name} as well, or give it records` })]
+    return [zoneError(position, { message, hint: `steer ${name} as well, or give it records` })]
   }
   return []
 }

@@ -4,7 +4,7 @@ import type { ZoneTree } from '../build/zone-tree.ts'
 import { APEX } from '../image/layout.ts'
 import type { CheckedZone } from './occlusion.ts'
 import { resolveTarget } from './resolve-target.ts'
-import { warn } from './zone-problem.ts'
+import { zoneWarning } from './zone-problem.ts'
 
 /**
  * Warns of targets that lack their final dot, of name servers without addresses, and of NS, MX and SRV records that point to a
@@ -43,7 +43,7 @@ function checkRelative({ tree }: CheckedZone, { rtype, rdata, position }: FileRr
   const meant = formatName(Uint8Array.of(...target.subarray(0, below), 0))
   // The reader has warned of a name that repeats the zone.
   if (`.${meant}`.toLowerCase().endsWith(`.${formatName(tree.owner(APEX)).toLowerCase()}`)) return undefined
-  return warn(position, {
+  return zoneWarning(position, {
     message: `the ${formatRtype(rtype)} record points at ${formatName(target)}, which this zone does not have`,
     hint: `is a final dot missing? Write ${meant}`,
   })
@@ -60,7 +60,7 @@ function checkNameServer(zone: CheckedZone, node: number, ns: FileRr): Problem[]
     const glue = zone.tree.names.find(target)
     if (glue >= 0 && hasAddress(zone.tree, glue)) return []
     return [
-      warn(ns.position, {
+      zoneWarning(ns.position, {
         message: `${formatName(ns.owner)} is delegated to ${name}, a name below the zone cut, and there is no address (glue) for it`,
         hint: `add one, such as: ${name} 3600 IN A 192.0.2.1`,
       }),
@@ -71,7 +71,7 @@ function checkNameServer(zone: CheckedZone, node: number, ns: FileRr): Problem[]
   const hasNone = found.kind === 'missing' || (found.kind === 'found' && !isCname && !hasAddress(zone.tree, found.node))
   if (!hasNone) return []
   return [
-    warn(ns.position, {
+    zoneWarning(ns.position, {
       message: `the name server ${name} of ${formatName(ns.owner)} is in this zone, but has no address`,
       hint: `add one, such as: ${name} 3600 IN A 192.0.2.1`,
     }),
@@ -86,7 +86,7 @@ function checkCname(zone: CheckedZone, record: FileRr): Problem[] {
     (found?.kind === 'hidden' && found.by === 'dname')
   if (target === undefined || !isCname) return []
   return [
-    warn(record.position, {
+    zoneWarning(record.position, {
       message: `the ${formatRtype(record.rtype)} record points at ${formatName(target)}, which has a CNAME record`,
       hint: 'name the host itself: resolvers may not follow a CNAME here',
     }),

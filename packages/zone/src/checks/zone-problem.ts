@@ -8,12 +8,12 @@ export interface ZoneFinding {
 }
 
 /** A problem that makes the zone unusable. */
-export function refuse(position: Position, finding: ZoneFinding): Problem {
+export function zoneError(position: Position, finding: ZoneFinding): Problem {
   return { severity: 'error', position, ...finding }
 }
 
 /** A problem that does not prevent serving the zone. */
-export function warn(position: Position, finding: ZoneFinding): Problem {
+export function zoneWarning(position: Position, finding: ZoneFinding): Problem {
   return { severity: 'warning', position, ...finding }
 }
 

@@ -60,7 +60,7 @@ export function blockCount({ table }: BlockList): number {
 }
 
 /** One thread's views of the blocks of a list. */
-export class Blocks {
+export class BlockViews {
   readonly count: number
   readonly #list: BlockList
   readonly #opened: (Block | undefined)[]

@@ -14,7 +14,7 @@ export function rrsetRecords(image: ZoneImage, rrset: number, owner: Name = owne
       rtype: rrsetType(image, rrset),
       rclass: Rclass.IN,
       ttl: rrsetTtl(image, rrset),
-      rdata: rdataOf(image, rrset, i),
+      rdata: copyRdataOf(image, rrset, i),
     })
   }
   return records
@@ -32,7 +32,7 @@ export function nodeName(image: ZoneImage, node: number): Name {
 }
 
 /** A copy of the rdata of one record of an RRset. */
-export function rdataOf(image: ZoneImage, rrset: number, index: number): Uint8Array {
+export function copyRdataOf(image: ZoneImage, rrset: number, index: number): Uint8Array {
   const start = rdataStart(image, rrset, index)
   return image.octets.slice(start, start + rdataLength(image, rrset, index))
 }

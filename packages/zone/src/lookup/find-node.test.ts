@@ -12,22 +12,22 @@ function hashOf(name: string): number {
 describe.each([
   ['a\\@.example.', 'a`.example.'],
   [`${'a'.repeat(40)}\\@.example.`, `${'a'.repeat(40)}\`.example.`],
-])('%s and %s, names with one hash,', (one, other) => {
+])('%s and %s, names with one hash,', (first, other) => {
   test('the right one of two names with equal hashes is found when both exist', () => {
-    expect(hashOf(one)).toBe(hashOf(other))
-    const zones = serveZones([zoneOf('example.', `${one} TXT "1"\n${other} TXT "2"`)])
-    for (const name of [one, other]) expect(ask(zones, `${name} TXT`)).toBe(`rrset ${name} TXT in example.`)
+    expect(hashOf(first)).toBe(hashOf(other))
+    const zones = serveZones([zoneOf('example.', `${first} TXT "1"\n${other} TXT "2"`)])
+    for (const name of [first, other]) expect(ask(zones, `${name} TXT`)).toBe(`rrset ${name} TXT in example.`)
   })
 
   test('the name that is missing is not found when only the other exists', () => {
-    const zones = serveZones([zoneOf('example.', `${one} TXT "1"`)])
+    const zones = serveZones([zoneOf('example.', `${first} TXT "1"`)])
     expect(ask(zones, `${other} TXT`)).toBe('nxdomain below example. in example.')
     expect(ask(zones, `x.${other} TXT`)).toBe('nxdomain below example. in example.')
   })
 
   test('each is found as the apex of a zone', () => {
-    const zones = serveZones([zoneOf(one, ''), zoneOf(other, '')])
-    for (const name of [one, other]) expect(ask(zones, `x.${name} A`)).toBe(`nxdomain below ${name} in ${name}`)
+    const zones = serveZones([zoneOf(first, ''), zoneOf(other, '')])
+    for (const name of [first, other]) expect(ask(zones, `x.${name} A`)).toBe(`nxdomain below ${name} in ${name}`)
   })
 })
 

@@ -1,5 +1,5 @@
 import { labelCount, type Name, nameKey, parentName } from '@windrose/dns'
-import { type BlockList, Blocks, blockCount, listBlocks } from '../image/block.ts'
+import { type BlockList, BlockViews, blockCount, listBlocks } from '../image/block.ts'
 import { apexLength } from '../image/image.ts'
 import type { ZoneImage } from '../image/layout.ts'
 import type { Zone } from '../zone.ts'
@@ -36,12 +36,12 @@ export function linkZones(zones: readonly Pick<Zone, 'apex' | 'image'>[]): ZoneS
 
 /** One thread's access to a ZoneSet. */
 export class Zones {
-  readonly #images: Blocks
+  readonly #images: BlockViews
   readonly #apexes: Int32Array
   readonly #depths: Int32Array
 
   constructor({ images, apexes, depths }: ZoneSet) {
-    this.#images = new Blocks(images)
+    this.#images = new BlockViews(images)
     this.#apexes = apexes
     this.#depths = Int32Array.from(depths)
   }

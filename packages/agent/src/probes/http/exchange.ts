@@ -1,7 +1,7 @@
 import type { Socket } from 'node:net'
 import type { Readable } from 'node:stream'
-import type { Attempt } from '../attempt.ts'
-import type { Keep } from '../reusable-connection.ts'
+import type { ProbeAttempt } from '../attempt.ts'
+import type { KeepConnection } from '../reusable-connection.ts'
 
 /** The request of a probe, in any version of HTTP. */
 export interface HttpRequest {
@@ -31,14 +31,14 @@ interface HttpListener {
   readonly onLost?: () => void
   readonly bodyLimit: number
   /** Present if the connection should stay open. */
-  readonly keep?: Keep | undefined
+  readonly keep?: KeepConnection | undefined
 }
 
 /** Sends one request on an open connection and reads the response. Errors end the attempt. */
-export type HttpExchange = (attempt: Attempt, socket: Socket, request: HttpRequest, listener: HttpListener) => void
+export type HttpExchange = (attempt: ProbeAttempt, socket: Socket, request: HttpRequest, listener: HttpListener) => void
 
 /** Reads a body to its end or the limit. The caller must handle errors of the stream. */
-export function readBody(attempt: Attempt, body: Readable, limit: number, onBody: (body: Buffer) => void): void {
+export function readBody(attempt: ProbeAttempt, body: Readable, limit: number, onBody: (body: Buffer) => void): void {
   attempt.waitingFor = 'response not complete'
   const chunks: Buffer[] = []
   let length = 0
@@ -57,7 +57,7 @@ export function readBody(attempt: Attempt, body: Readable, limit: number, onBody
 }
 
 /** The authority for an address or name. Includes the port unless it is the default of the scheme (RFC 9110 section 7.2). */
-export function hostOf(name: string, port: number, defaultPort: number | undefined): string {
+export function formatAuthority(name: string, port: number, defaultPort: number | undefined): string {
   const host = name.includes(':') ? `[${name}]` : name
   return port === defaultPort ? host : `${host}:${port}`
 }

@@ -5,7 +5,7 @@ import { succeedWith } from '../connection.ts'
 import type { Probing } from '../probing.ts'
 import { reuseConnection } from '../reusable-connection.ts'
 import { tlsRequestOf } from '../tls/connection.ts'
-import { hostOf } from './exchange.ts'
+import { formatAuthority } from './exchange.ts'
 import { openHttp2Stream } from './http2.ts'
 
 /** One call of the health service, by gRPC over HTTP/2 (PROTOCOL-HTTP2.md). */
@@ -16,7 +16,7 @@ export function probeGrpc(probing: Probing, check: GrpcCheck): void {
     const opened = openHttp2Stream(attempt, connection.socket, {
       method: 'POST',
       scheme: tls === undefined ? 'http' : 'https',
-      host: check.host ?? hostOf(probing.name, check.port, undefined),
+      host: check.host ?? formatAuthority(probing.name, check.port, undefined),
       path: HEALTH_CHECK_PATH,
       headers: {
         'user-agent': 'windrose-agent',
@@ -46,7 +46,7 @@ export function probeGrpc(probing: Probing, check: GrpcCheck): void {
     stream.on('close', () => {
       if (isCutOff()) return
       hangUp(keep)
-      const problem = objectTo(head, { ...head, ...trailers }, body)
+      const problem = findObjection(head, { ...head, ...trailers }, body)
       if (problem === undefined) succeedWith(attempt, 'SERVING', connection)
       else attempt.fail(problem)
     })
@@ -59,7 +59,7 @@ function metadataOf({ headers = {} }: GrpcCheck): Record<string, string> {
 }
 
 /** Why a response fails the check; undefined if it passes. In a response without a message, `trailers` are the same as `head`. */
-function objectTo(head: IncomingHttpHeaders, trailers: IncomingHttpHeaders, body: Buffer): string | undefined {
+function findObjection(head: IncomingHttpHeaders, trailers: IncomingHttpHeaders, body: Buffer): string | undefined {
   const status = head[':status' as keyof IncomingHttpHeaders]
   if (Number(status) !== 200) return `status ${status}, expected 200`
   const code = trailers['grpc-status']

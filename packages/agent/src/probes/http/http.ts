@@ -8,16 +8,16 @@ import {
   type TlsOptions,
 } from '@windrose/health'
 import { readLoadFigure } from '../../load/read-load-figure.ts'
-import type { Attempt } from '../attempt.ts'
+import type { ProbeAttempt } from '../attempt.ts'
 import { succeedWith } from '../connection.ts'
 import { matchPassive, matchPattern } from '../match-pattern.ts'
 import type { Probing } from '../probing.ts'
-import { type Keep, reuseConnection } from '../reusable-connection.ts'
+import { type KeepConnection, reuseConnection } from '../reusable-connection.ts'
 import { acceptDates, type Connection, tlsRequestOf } from '../tls/connection.ts'
-import { type HttpHead, type HttpRequest, hostOf } from './exchange.ts'
+import { formatAuthority, type HttpHead, type HttpRequest } from './exchange.ts'
 import { exchangeHttp1 } from './http1-exchange.ts'
 import { exchangeHttp2 } from './http2.ts'
-import { countAllowed, type Hop, type Redirect, readRedirect, sharesConnection } from './redirect.ts'
+import { countAllowedRedirects, type Redirect, type RedirectHop, readRedirect, sharesConnection } from './redirect.ts'
 
 /** Sends the check's request and checks the response, after following redirects. */
 export function probeHttp(probing: Probing, check: HttpCheck | HttpsCheck): void {
@@ -28,7 +28,7 @@ export function probeHttp(probing: Probing, check: HttpCheck | HttpsCheck): void
 interface Link {
   readonly connection: Connection
   /** Present if the next probe wants the connection. */
-  readonly keep: Keep | undefined
+  readonly keep: KeepConnection | undefined
 }
 
 /**
@@ -36,7 +36,7 @@ interface Link {
  */
 const VERIFIED: TlsOptions = { verify: true }
 
-function connect(probing: Probing, check: HttpCheck | HttpsCheck, hop: Hop): void {
+function connect(probing: Probing, check: HttpCheck | HttpsCheck, hop: RedirectHop): void {
   const { request, port } = hop
   const alpn = check.version === '2' ? 'h2' : undefined
   const options = check.type === 'https' ? check : VERIFIED
@@ -47,7 +47,7 @@ function connect(probing: Probing, check: HttpCheck | HttpsCheck, hop: Hop): voi
   )
 }
 
-function ask(probing: Probing, check: HttpCheck | HttpsCheck, hop: Hop, link: Link): void {
+function ask(probing: Probing, check: HttpCheck | HttpsCheck, hop: RedirectHop, link: Link): void {
   const { attempt } = probing
   const { socket, dates } = link.connection
   let { concern } = link.connection
@@ -60,7 +60,7 @@ function ask(probing: Probing, check: HttpCheck | HttpsCheck, hop: Hop, link: Li
   }
   exchange(attempt, socket, hop.request, {
     bodyLimit: check.bodyLimit,
-    keep: link.keep !== undefined || hop.count < countAllowed(check) ? noteOpen : undefined,
+    keep: link.keep !== undefined || hop.count < countAllowedRedirects(check) ? noteOpen : undefined,
     onLost: () => attempt.mayReconnect && reconnect(probing, check, hop, socket),
     onHead: (received) => {
       head = received
@@ -101,19 +101,19 @@ function ask(probing: Probing, check: HttpCheck | HttpsCheck, hop: Hop, link: Li
   })
 }
 
-function findNext(redirect: Redirect | undefined): Hop | undefined {
+function findNext(redirect: Redirect | undefined): RedirectHop | undefined {
   return redirect !== undefined && 'next' in redirect ? redirect.next : undefined
 }
 
 /** Follows a redirect on the same connection. A simple HTTP/1 server may close that without saying so, and then gets a new one. */
-function askAgain(probing: Probing, check: HttpCheck | HttpsCheck, hop: Hop, link: Link): void {
+function askAgain(probing: Probing, check: HttpCheck | HttpsCheck, hop: RedirectHop, link: Link): void {
   probing.attempt.showsLife = false
   probing.attempt.mayReconnect = check.version !== '2'
   ask(probing, check, hop, link)
 }
 
 /** Follows a redirect on a new connection. The next probe cannot begin there, so it is not kept. */
-function reconnect(probing: Probing, check: HttpCheck | HttpsCheck, hop: Hop, old: Socket): void {
+function reconnect(probing: Probing, check: HttpCheck | HttpsCheck, hop: RedirectHop, old: Socket): void {
   const { attempt } = probing
   attempt.showsLife = false
   attempt.mayReconnect = false
@@ -130,7 +130,7 @@ function mayBePassive({ passiveWhen }: HttpRequestCheck, { status }: HttpHead): 
 const TOO_MANY_REQUESTS = 429
 
 function failByStatus(
-  attempt: Attempt,
+  attempt: ProbeAttempt,
   check: HttpCheck | HttpsCheck,
   status: number,
   redirect: Redirect | undefined,
@@ -142,7 +142,7 @@ function failByStatus(
 }
 
 function redirectNote(check: HttpCheck | HttpsCheck, status: number, redirect: Redirect | undefined): string {
-  if (countAllowed(check) === 0) return status >= 300 && status <= 399 ? ' (redirects are not followed)' : ''
+  if (countAllowedRedirects(check) === 0) return status >= 300 && status <= 399 ? ' (redirects are not followed)' : ''
   return redirect !== undefined && 'refusal' in redirect ? ` (${redirect.refusal})` : ''
 }
 
@@ -177,7 +177,7 @@ function firstRequest(probing: Probing, check: HttpCheck | HttpsCheck): HttpRequ
   const { host, ...own } = Object.fromEntries(
     Object.entries(check.headers).map(([name, value]) => [name.toLowerCase(), value]),
   )
-  const withPort = (name: string): string => hostOf(name, check.port, DEFAULT_PORTS[check.type])
+  const withPort = (name: string): string => formatAuthority(name, check.port, DEFAULT_PORTS[check.type])
   return {
     method: check.method,
     scheme: check.type,
@@ -218,7 +218,7 @@ function formatRange([from, to]: StatusRange): string {
  * pattern takes too long.
  */
 function missedExpectation(
-  attempt: Attempt,
+  attempt: ProbeAttempt,
   { expectHeaders = [], expectBody, expectBodyMatches, bodyLimit }: HttpRequestCheck,
   headerText: (name: string) => string | undefined,
   body: Buffer,

@@ -7,7 +7,7 @@ export const exchangeHttp1: HttpExchange = (attempt, socket, request, listener) 
   const connection = request.headers['connection'] ?? (listener.keep === undefined ? 'close' : 'keep-alive')
   // A client that has sent "close" must send no further request (RFC 9112 section 9.6).
   const keep = /\bclose\b/i.test(connection) ? undefined : listener.keep
-  const octets = printRequest(request, connection)
+  const octets = composeRequest(request, connection)
   if ('problem' in octets) {
     attempt.giveUp(`cannot send the request: ${octets.problem}`)
     return
@@ -56,7 +56,7 @@ function closeAtOnce(this: Socket): void {
   this.destroy()
 }
 
-function printRequest(
+function composeRequest(
   { method, path, host, headers, body }: HttpRequest,
   connection: string,
 ): Buffer | { readonly problem: string } {

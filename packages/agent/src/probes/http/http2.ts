@@ -1,8 +1,8 @@
 import { type ClientHttp2Session, type ClientHttp2Stream, connect, constants } from 'node:http2'
 import type { Socket } from 'node:net'
-import type { Attempt } from '../attempt.ts'
+import type { ProbeAttempt } from '../attempt.ts'
 import { endWithError, isHangUp } from '../error-reason.ts'
-import type { Keep } from '../reusable-connection.ts'
+import type { KeepConnection } from '../reusable-connection.ts'
 import { type HttpExchange, type HttpRequest, readBody } from './exchange.ts'
 
 /** Sends a request and reads its response in HTTP/2 (RFC 9113). */
@@ -31,14 +31,18 @@ interface OpenedHttp2Stream {
    */
   readonly isCutOff: () => boolean
   /** Closes the stream and the connection, unless `keep` leaves that open after a complete response. No events follow. */
-  readonly hangUp: (keep?: Keep) => void
+  readonly hangUp: (keep?: KeepConnection) => void
 }
 
 /**
  * Starts HTTP/2 on an open connection (RFC 9113 section 3.4) and sends one request. Errors end the attempt. Returns undefined if
  * the request is invalid.
  */
-export function openHttp2Stream(attempt: Attempt, socket: Socket, request: HttpRequest): OpenedHttp2Stream | undefined {
+export function openHttp2Stream(
+  attempt: ProbeAttempt,
+  socket: Socket,
+  request: HttpRequest,
+): OpenedHttp2Stream | undefined {
   attempt.waitingFor = 'no answer'
   let over = false
   const fail = (error: Error) => {
@@ -47,7 +51,7 @@ export function openHttp2Stream(attempt: Attempt, socket: Socket, request: HttpR
   const session = SESSIONS.get(socket) ?? startSession(socket)
   const onClose = () => attempt.fail(CUT_OFF, 'closed')
   session.on('error', fail).on('close', onClose)
-  const hangUp = (keep?: Keep) => {
+  const hangUp = (keep?: KeepConnection) => {
     if (over) return
     over = true
     session.off('error', fail).off('close', onClose)
@@ -90,7 +94,7 @@ function startSession(socket: Socket): ClientHttp2Session {
   return session.on('error', () => socket.destroy())
 }
 
-function endWithHttp2Error(attempt: Attempt, error: Error): void {
+function endWithHttp2Error(attempt: ProbeAttempt, error: Error): void {
   const { code = '' } = error as NodeJS.ErrnoException
   if (code === 'ERR_HTTP2_ERROR') attempt.fail('not an HTTP/2 answer')
   else if (code === 'ERR_HTTP2_STREAM_ERROR' || code === 'ERR_HTTP2_SESSION_ERROR')

@@ -4,7 +4,7 @@ import { printableText } from '@windrose/text'
 import type { HttpRequest } from './exchange.ts'
 
 /** One request of a probe. It always goes to the endpoint's address, whatever host it names. */
-export interface Hop {
+export interface RedirectHop {
   readonly request: HttpRequest
   readonly port: number
   /** How many redirects have led to it. */
@@ -12,10 +12,10 @@ export interface Hop {
 }
 
 /** What a probe makes of a redirect: the next request, a host outside the site, or why it does not follow. */
-export type Redirect = { readonly next: Hop } | { readonly foreignHost: string } | { readonly refusal: string }
+export type Redirect = { readonly next: RedirectHop } | { readonly foreignHost: string } | { readonly refusal: string }
 
 /** How many redirects a check follows. */
-export function countAllowed({ redirects = 0, followsSite }: HttpRequestCheck): number {
+export function countAllowedRedirects({ redirects = 0, followsSite }: HttpRequestCheck): number {
   return followsSite ? SITE_REDIRECTS_MAX : redirects
 }
 
@@ -29,7 +29,7 @@ const SITE_REDIRECTS_MAX = 10
  */
 export function readRedirect(
   check: HttpRequestCheck,
-  { request, port, count }: Hop,
+  { request, port, count }: RedirectHop,
   status: number,
   location: string | undefined,
 ): Redirect | undefined {
@@ -48,7 +48,7 @@ export function readRedirect(
   const nextPort = url.origin === asked.origin ? port : Number(url.port || DEFAULT_PORTS[scheme])
   if (nextPort !== port && (!mayMove || nextPort === 0))
     return { refusal: `the redirect leads to port ${nextPort} and is not followed` }
-  if (count >= countAllowed(check)) return { refusal: `more than ${count} redirects` }
+  if (count >= countAllowedRedirects(check)) return { refusal: `more than ${count} redirects` }
   const target = { scheme, host: url.host, path: `${url.pathname}${url.search}`, headers: headersFor(request, url) }
   return { next: { request: { ...rewriteMethod(request, status), ...target }, port: nextPort, count: count + 1 } }
 }
@@ -65,7 +65,7 @@ function isForeign(url: URL, asked: URL): boolean {
 }
 
 /** Whether one connection can carry both requests. A TLS connection is good only for the name of its handshake. */
-export function sharesConnection(first: Hop, second: Hop): boolean {
+export function sharesConnection(first: RedirectHop, second: RedirectHop): boolean {
   if (first.port !== second.port || first.request.scheme !== second.request.scheme) return false
   const [name, nextName] = [first, second].map(({ request }) => new URL(baseOf(request)).hostname)
   return first.request.scheme === 'http' || name === nextName

@@ -10,7 +10,7 @@ export interface Authority {
 }
 
 /** Reads the certificates of a PEM file (RFC 7468), under each label that OpenSSL knows. Skips all other text. */
-export function readAuthorities(text: string): Authority[] {
+export function readPemAuthorities(text: string): Authority[] {
   return [...text.matchAll(BLOCK)].flatMap(([pem, label]) => {
     try {
       return { certificate: new X509Certificate(pem), pem, hasTrustSettings: label === 'TRUSTED CERTIFICATE' }
@@ -32,7 +32,7 @@ export function withoutCircles(authorities: readonly Authority[]): readonly Auth
   const hasRoot = ({ certificate }: Authority): boolean =>
     roots.some((root) => root.subject === certificate.subject && root.publicKey.equals(certificate.publicKey))
   const needless = new Set(findCircling(authorities).filter(hasRoot))
-  const kept = authorities.filter((one) => !needless.has(one))
+  const kept = authorities.filter((authority) => !needless.has(authority))
   return findCircling(kept).length === 0 ? kept : undefined
 }
 
@@ -42,7 +42,7 @@ function isRoot({ certificate }: Authority): boolean {
 
 /** The authorities from which issuers can be followed without end. */
 function findCircling(authorities: readonly Authority[]): readonly Authority[] {
-  for (let left = authorities.filter((one) => !isRoot(one)); ;) {
+  for (let left = authorities.filter((authority) => !isRoot(authority)); ;) {
     const bySubject = Map.groupBy(left, ({ certificate }) => certificate.subject)
     const issued = left.filter(({ certificate }) =>
       bySubject.get(certificate.issuer)?.some((issuer) => certificate.checkIssued(issuer.certificate)),

@@ -1,24 +1,24 @@
 import { X509Certificate } from 'node:crypto'
 import type { DetailedPeerCertificate } from 'node:tls'
 import type { Authority } from './authorities.ts'
-import type { Term } from './certificate.ts'
+import type { CertificateTerm } from './certificate.ts'
 import type { Validity } from './certificate-dates.ts'
 
 /** Finds the chain of a server's certificate. Node does not show the one that OpenSSL has verified, so it is built again. */
-export class Chains {
+export class CertificateChains {
   readonly #readAuthorities: () => readonly Authority[]
   #authorities: readonly Authority[] | undefined
   /**
    * A cache of terms, by the fingerprints of the certificates. Parsing them and checking signatures would double the cost of a handshake.
    */
-  readonly #terms = new Map<string, readonly Term[]>()
+  readonly #terms = new Map<string, readonly CertificateTerm[]>()
 
   constructor(readAuthorities: () => readonly Authority[]) {
     this.#readAuthorities = readAuthorities
   }
 
   /** The terms of the server's certificate and of its issuers. Without a trusted issuer, these are the ones that the server sent. */
-  termsOf(leaf: DetailedPeerCertificate): readonly Term[] {
+  termsOf(leaf: DetailedPeerCertificate): readonly CertificateTerm[] {
     const sent = listSent(leaf)
     const key = sent.map(({ fingerprint256 }) => fingerprint256).join()
     let terms = this.#terms.get(key)
@@ -50,7 +50,7 @@ export class Chains {
 
   #build(leaf: DetailedPeerCertificate): ReturnType<typeof buildChain> {
     this.#authorities ??= this.#readAuthorities()
-    return buildChain(readSent(leaf), this.#authorities)
+    return buildChain(readSentCertificates(leaf), this.#authorities)
   }
 }
 
@@ -69,7 +69,7 @@ export function buildChain(
     chain.push(certificate)
     // A file may have an authority twice, as it was and renewed. OpenSSL takes the one that is valid.
     const [anchor] = authorities
-      .filter((one) => hasIssued(one.certificate, certificate))
+      .filter((authority) => hasIssued(authority.certificate, certificate))
       .sort((a, b) => Date.parse(b.certificate.validTo) - Date.parse(a.certificate.validTo))
     if (anchor !== undefined)
       return { chain: anchor.certificate.raw.equals(certificate.raw) ? chain : [...chain, anchor.certificate], anchor }
@@ -80,7 +80,7 @@ export function buildChain(
 }
 
 /** The certificate of a server, followed by its issuers. */
-export function readSent(leaf: DetailedPeerCertificate): X509Certificate[] {
+export function readSentCertificates(leaf: DetailedPeerCertificate): X509Certificate[] {
   return listSent(leaf).map(({ raw }) => new X509Certificate(raw))
 }
 
@@ -94,8 +94,12 @@ const NAME_CONSTRAINTS = Buffer.from('0603551d1e', 'hex')
 /** Node links each certificate to its issuer, in whatever order they were sent, and a root to itself. */
 function listSent(leaf: DetailedPeerCertificate): DetailedPeerCertificate[] {
   const sent: DetailedPeerCertificate[] = []
-  for (let one = leaf; one?.raw && !sent.includes(one) && sent.length < CHAIN_LIMIT; one = one.issuerCertificate)
-    sent.push(one)
+  for (
+    let certificate = leaf;
+    certificate?.raw && !sent.includes(certificate) && sent.length < CHAIN_LIMIT;
+    certificate = certificate.issuerCertificate
+  )
+    sent.push(certificate)
   return sent
 }
 
@@ -109,7 +113,7 @@ export function commonNameOf({ subject = '' }: X509Certificate): string {
   return /^CN=(.*)$/m.exec(subject)?.[1] ?? subject
 }
 
-function termOf(certificate: X509Certificate, position: number): Term {
+function termOf(certificate: X509Certificate, position: number): CertificateTerm {
   const authority = position === 0 ? undefined : commonNameOf(certificate)
   return { from: Date.parse(certificate.validFrom), to: Date.parse(certificate.validTo), authority }
 }

@@ -1,5 +1,5 @@
 import { NOT_BEFORE_MS } from '@windrose/system'
-import { formatDay } from './certificate.ts'
+import { formatUtcDay } from './certificate.ts'
 
 /** The time in which all certificates of a chain are valid, in epoch milliseconds. */
 export interface Validity {
@@ -31,9 +31,9 @@ export function isClockWrong({ timeMs, isDoubted }: ProberClock): boolean {
  * if there is none. It can show that the prober's clock is behind. It excuses an expired certificate only if there is other
  * evidence against the clock, because otherwise a server whose clock has stopped would excuse itself.
  */
-export function checkDates({ from, to }: Validity, clock: ProberClock, replyMs: number): DatesResult {
-  const expired: DatesResult = { outcome: 'failure', reason: `certificate expired on ${formatDay(to)}` }
-  const early: DatesResult = { outcome: 'failure', reason: `certificate is not valid before ${formatDay(from)}` }
+export function checkCertificateDates({ from, to }: Validity, clock: ProberClock, replyMs: number): DatesResult {
+  const expired: DatesResult = { outcome: 'failure', reason: `certificate expired on ${formatUtcDay(to)}` }
+  const early: DatesResult = { outcome: 'failure', reason: `certificate is not valid before ${formatUtcDay(from)}` }
   const isPast = clock.timeMs > to
   if (to < NOT_BEFORE_MS || (isPast && !isClockWrong(clock))) return expired
   if (replyMs >= NOT_BEFORE_MS) {

@@ -1,4 +1,4 @@
-import { explainRefusal, findExpiry } from './certificate.ts'
+import { explainCertificateError, findExpiry } from './certificate.ts'
 
 const certificate = {
   valid_from: 'May  1 00:00:00 2026 GMT',
@@ -18,12 +18,12 @@ describe('certificates', () => {
     ['SELF_SIGNED_CERT_IN_CHAIN', JUNE, 'certificate is signed by an unknown authority'],
     ['CERT_REVOKED', JUNE, 'certificate refused: cert revoked'],
   ])('a certificate with the error %s gets a readable reason', (error, timeMs, problem) => {
-    expect(explainRefusal(certificate, error, 'www.test', timeMs)).toBe(problem)
+    expect(explainCertificateError(certificate, error, 'www.test', timeMs)).toBe(problem)
   })
 
   test('a certificate without alternative names is identified by its common name', () => {
     const { subjectaltname: _, ...old } = certificate
-    const problem = explainRefusal(old, 'ERR_TLS_CERT_ALTNAME_INVALID', 'www.test', JUNE)
+    const problem = explainCertificateError(old, 'ERR_TLS_CERT_ALTNAME_INVALID', 'www.test', JUNE)
     expect(problem).toBe('certificate is for old.example.org, not www.test')
   })
 

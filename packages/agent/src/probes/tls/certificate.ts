@@ -4,7 +4,7 @@ import { EXPIRY_CONCERN_DAYS } from '@windrose/health'
 import { formatFirst, printableText } from '@windrose/text'
 
 /** When one certificate of a chain is valid, in epoch milliseconds. */
-export interface Term {
+export interface CertificateTerm {
   readonly from: number
   readonly to: number
   /** The name of a CA certificate; undefined for the server's own. */
@@ -15,7 +15,7 @@ export interface Term {
  * Checks that a certificate is for a name, like `checkServerIdentity`. As in curl, a certificate without alternative names may have an
  * address as its common name.
  */
-export function checkName(name: string, certificate: PeerCertificate): Error | undefined {
+export function checkCertificateName(name: string, certificate: PeerCertificate): Error | undefined {
   const isOwnAddress = isIP(name) !== 0 && certificate.subjectaltname === undefined && certificate.subject?.CN === name
   return isOwnAddress ? undefined : checkServerIdentity(name, certificate)
 }
@@ -25,23 +25,23 @@ export function checkName(name: string, certificate: PeerCertificate): Error | u
  * most a sixth of each certificate's lifetime: programs renew when a third or a fifth is left, so by then a renewal is overdue.
  */
 export function findExpiry(
-  terms: readonly Term[],
+  terms: readonly CertificateTerm[],
   minDaysLeft: number | undefined,
   timeMs: number,
 ): string | undefined {
   if (minDaysLeft === 0) return undefined
-  const marginMs = ({ from, to }: Term): number =>
+  const marginMs = ({ from, to }: CertificateTerm): number =>
     minDaysLeft === undefined ? Math.min(EXPIRY_CONCERN_DAYS * DAY_MS, (to - from) / 6) : minDaysLeft * DAY_MS
   const [first] = terms.filter((term) => term.to - timeMs < marginMs(term)).sort((a, b) => a.to - b.to)
   if (first === undefined) return undefined
   const which = first.authority === undefined ? 'certificate' : `CA certificate "${printableText(first.authority, 64)}"`
-  return `${which} ${first.to < timeMs ? 'expired' : 'expires'} on ${formatDay(first.to)}`
+  return `${which} ${first.to < timeMs ? 'expired' : 'expires'} on ${formatUtcDay(first.to)}`
 }
 
 const DAY_MS = 24 * 3600 * 1000
 
 /** Why a certificate is not valid for the name. `error` is the code of OpenSSL or of the name check. */
-export function explainRefusal(
+export function explainCertificateError(
   certificate: Pick<PeerCertificate, 'valid_from' | 'valid_to' | 'subject' | 'subjectaltname'>,
   error: string,
   name: string,
@@ -52,11 +52,11 @@ export function explainRefusal(
       // The error code does not show which certificate of the chain has expired.
       const expiresAt = Date.parse(certificate.valid_to)
       return expiresAt <= timeMs
-        ? `certificate expired on ${formatDay(expiresAt)}`
+        ? `certificate expired on ${formatUtcDay(expiresAt)}`
         : 'a CA certificate in the chain has expired'
     }
     case 'CERT_NOT_YET_VALID':
-      return `certificate is not valid before ${formatDay(Date.parse(certificate.valid_from))}`
+      return `certificate is not valid before ${formatUtcDay(Date.parse(certificate.valid_from))}`
     case 'ERR_TLS_CERT_ALTNAME_INVALID':
       return `certificate is for ${formatNames(certificate)}, not ${name}`
     case 'DEPTH_ZERO_SELF_SIGNED_CERT':
@@ -82,6 +82,6 @@ function formatNames(certificate: Pick<PeerCertificate, 'subject' | 'subjectaltn
 }
 
 /** Formats a time as its day in UTC: `2026-05-03`. */
-export function formatDay(timeMs: number): string {
+export function formatUtcDay(timeMs: number): string {
   return new Date(timeMs).toISOString().slice(0, 10)
 }

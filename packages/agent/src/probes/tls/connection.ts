@@ -2,12 +2,18 @@ import { isIP, type Socket } from 'node:net'
 import { connect, type DetailedPeerCertificate, type PeerCertificate, type TLSSocket } from 'node:tls'
 import type { TlsOptions } from '@windrose/health'
 import { NOT_BEFORE_MS } from '@windrose/system'
-import type { Attempt } from '../attempt.ts'
+import type { ProbeAttempt } from '../attempt.ts'
 import { endWithError, isHangUp } from '../error-reason.ts'
 import type { ProbeSurroundings, Probing } from '../probing.ts'
-import { checkName, explainRefusal, findExpiry, type Term } from './certificate.ts'
-import type { Chains } from './certificate-chain.ts'
-import { checkDates, type DatesResult, isClockWrong, type ProberClock, UNKNOWN_DATES } from './certificate-dates.ts'
+import { type CertificateTerm, checkCertificateName, explainCertificateError, findExpiry } from './certificate.ts'
+import type { CertificateChains } from './certificate-chain.ts'
+import {
+  checkCertificateDates,
+  type DatesResult,
+  isClockWrong,
+  type ProberClock,
+  UNKNOWN_DATES,
+} from './certificate-dates.ts'
 
 /** A connection on which application data can be sent. */
 export interface Connection {
@@ -136,12 +142,12 @@ function checkIdentity(name: string, seen: Seen): (host: string, certificate: Pe
   return (_, certificate) => {
     // Node passes the whole chain, and reading it again would take up to a millisecond.
     seen.chain = certificate as DetailedPeerCertificate
-    return checkName(name, certificate)
+    return checkCertificateName(name, certificate)
   }
 }
 
 /** Ends the probe unless the dates are good enough. Returns whether it goes on. */
-export function acceptDates(attempt: Attempt, { outcome, reason }: DatesResult): boolean {
+export function acceptDates(attempt: ProbeAttempt, { outcome, reason }: DatesResult): boolean {
   if (outcome === 'failure') attempt.fail(reason)
   else if (outcome === 'inconclusive') attempt.giveUp(reason)
   return outcome === 'success'
@@ -149,7 +155,7 @@ export function acceptDates(attempt: Attempt, { outcome, reason }: DatesResult):
 
 function withExpiry(
   socket: Socket,
-  terms: readonly Term[],
+  terms: readonly CertificateTerm[],
   minDaysLeft: number | undefined,
   surroundings: ProbeSurroundings,
 ): Connection {
@@ -175,17 +181,19 @@ interface DoubtedDates {
   readonly checkAgainst: (replyMs: number) => DatesResult
 }
 
-type PeerResult = { readonly terms: readonly Term[] } | { readonly problem: string } | DoubtedDates
+type PeerResult = { readonly terms: readonly CertificateTerm[] } | { readonly problem: string } | DoubtedDates
 
 /** Evaluates the certificate of a server after the handshake. No probe resumes a session, so the server has sent its chain. */
 function checkPeer(
   socket: TLSSocket,
   certificate: DetailedPeerCertificate,
   name: string,
-  chains: Chains,
+  chains: CertificateChains,
   clock: ProberClock,
 ): PeerResult {
-  const refuse = (code: string, timeMs = clock.timeMs) => ({ problem: explainRefusal(certificate, code, name, timeMs) })
+  const refuse = (code: string, timeMs = clock.timeMs) => ({
+    problem: explainCertificateError(certificate, code, name, timeMs),
+  })
   // A clock that is behind does not bring back a certificate that had expired when this program was made.
   if (Date.parse(certificate.valid_to) < NOT_BEFORE_MS) return refuse('CERT_HAS_EXPIRED', NOT_BEFORE_MS)
   // Of two copies of an intermediate, Node shows the first. If that has expired, OpenSSL has used the other.
@@ -198,10 +206,10 @@ function checkPeer(
     return refuse('UNABLE_TO_VERIFY_LEAF_SIGNATURE')
   if (error !== 'CERT_NOT_YET_VALID' && !(error === 'CERT_HAS_EXPIRED' && isClockWrong(clock))) return refuse(error)
   // Node compares the names only if OpenSSL has no objection.
-  if (checkName(name, certificate) !== undefined) return refuse('ERR_TLS_CERT_ALTNAME_INVALID')
+  if (checkCertificateName(name, certificate) !== undefined) return refuse('ERR_TLS_CERT_ALTNAME_INVALID')
   const validity = chains.validityOf(certificate)
   if (validity === undefined)
     return isClockWrong(clock) ? { isExcusable: false, checkAgainst: () => UNKNOWN_DATES } : refuse(error)
-  const checkAgainst = (replyMs: number) => checkDates(validity, clock, replyMs)
+  const checkAgainst = (replyMs: number) => checkCertificateDates(validity, clock, replyMs)
   return { isExcusable: checkAgainst(validity.to).outcome === 'success', checkAgainst }
 }

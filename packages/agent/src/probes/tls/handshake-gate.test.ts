@@ -1,12 +1,12 @@
 import { discountPause } from '../../schedule/lost-time.ts'
-import { Attempt } from '../attempt.ts'
+import { ProbeAttempt } from '../attempt.ts'
 import { HandshakeGate } from './handshake-gate.ts'
 
 beforeEach(() => jest.useFakeTimers())
 afterEach(() => jest.useRealTimers())
 
 const enter = (gate, begin, site = 'fra', owner = undefined) => {
-  const attempt = new Attempt(500, new AbortController().signal)
+  const attempt = new ProbeAttempt(500, new AbortController().signal)
   gate.enter(attempt, { site, owner }, () => begin(attempt))
   return attempt
 }
@@ -40,7 +40,7 @@ test('a thousand handshakes that hang fail within seconds, and those of another 
 })
 
 test('a server that hangs up on a probe that has waited long has not failed', async () => {
-  const attempt = new Attempt(500, new AbortController().signal)
+  const attempt = new ProbeAttempt(500, new AbortController().signal)
   attempt.pause()
   await jest.advanceTimersByTimeAsync(2000)
   attempt.fail('connection reset', 'closed')

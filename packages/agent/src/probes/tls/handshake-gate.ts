@@ -1,5 +1,5 @@
 import { FairQueue } from '../../fair-queue.ts'
-import type { Attempt } from '../attempt.ts'
+import type { ProbeAttempt } from '../attempt.ts'
 
 /**
  * Lets TLS handshakes begin a few at a time. Each takes this thread and its origin some milliseconds, so a thousand at once
@@ -21,7 +21,7 @@ export class HandshakeGate {
 
   /** Calls `begin` when it is the turn of this attempt, unless that ends before. `onDone` must follow a completed handshake. */
   enter(
-    attempt: Attempt,
+    attempt: ProbeAttempt,
     { site = '', owner }: Partial<Record<'site' | 'owner', string | undefined>>,
     begin: (onDone: () => void) => void,
   ): void {

@@ -2,8 +2,8 @@ import { createSecureContext, getCACertificates, type SecureContext, type Secure
 import type { TlsOptions } from '@windrose/health'
 import { findTextProblem, trustMachineAuthorities } from '@windrose/system'
 import type { CheckFiles } from '../check-files.ts'
-import { type Authority, readAuthorities, withoutCircles } from './authorities.ts'
-import { Chains } from './certificate-chain.ts'
+import { type Authority, readPemAuthorities, withoutCircles } from './authorities.ts'
+import { CertificateChains } from './certificate-chain.ts'
 
 /**
  * Returns the TLS context of a check, with its trusted authorities and client certificate, or a problem with one of the files. A
@@ -14,7 +14,7 @@ export type TrustStore = (options: TrustOptions) => Trust | { readonly problem: 
 
 interface Trust {
   readonly context: SecureContext
-  readonly chains: Chains
+  readonly chains: CertificateChains
 }
 
 type TrustOptions = Pick<TlsOptions, 'caFile' | 'certFile' | 'keyFile' | 'minVersion' | 'maxVersion'>
@@ -48,13 +48,13 @@ export function createTrustStore(localFiles: CheckFiles): TrustStore {
         const text = localFiles.textOf(name)
         const problem = findTextProblem(text)
         if (problem !== undefined) throw new Error(problem)
-        const certificates = readAuthorities(text)
+        const certificates = readPemAuthorities(text)
         // A file without a certificate would give a context that trusts nobody, and every target would be down.
         if (part !== 'key' && certificates.length === 0) throw new Error(NO_CERTIFICATE)
         if (part === 'ca') own = certificates
         context = createSecureContext(Object.assign(options, part === 'ca' ? trusting(certificates) : { [part]: text }))
       }
-      const made = { context, chains: new Chains(() => own ?? readBuiltIn()) }
+      const made = { context, chains: new CertificateChains(() => own ?? readBuiltIn()) }
       contexts.set(key, { texts, made })
       return made
     } catch (error) {
@@ -83,6 +83,6 @@ let builtIn: readonly Authority[] | undefined
 
 /** The default authorities. Parsing them takes up to 50 ms, so it is done once, when a probe needs them. */
 function readBuiltIn(): readonly Authority[] {
-  builtIn ??= readAuthorities(getCACertificates().join('\n'))
+  builtIn ??= readPemAuthorities(getCACertificates().join('\n'))
   return builtIn
 }

@@ -2,7 +2,7 @@ import { createServer } from 'node:https'
 import { NOT_BEFORE_MS } from '@windrose/system'
 import { createAuthority } from '../../testing/certificates.ts'
 import { runProbe, useServers } from '../../testing/served.ts'
-import { checkDates } from './certificate-dates.ts'
+import { checkCertificateDates } from './certificate-dates.ts'
 
 const DAY_MS = 86_400_000
 const { listen } = useServers()
@@ -32,7 +32,7 @@ test.each([
 ])(
   'if the clock %s (day %i, %s, reply of day %d), the dates of a certificate are a %s',
   (_, own, isDoubted, reply, outcome) => {
-    const checked = checkDates({ from: day(100), to: day(200) }, { timeMs: day(own), isDoubted }, day(reply))
+    const checked = checkCertificateDates({ from: day(100), to: day(200) }, { timeMs: day(own), isDoubted }, day(reply))
     expect(checked.outcome).toBe(outcome)
   },
 )

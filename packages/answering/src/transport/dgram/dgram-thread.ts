@@ -1,6 +1,6 @@
 import { parentPort } from 'node:worker_threads'
 import { Runtime } from '@windrose/nameserver'
-import { gateOf } from '../../proxy/proxy-gate.ts'
+import { proxyGateOf } from '../../proxy/proxy-gate.ts'
 import { QueryRecorder } from '../../query-log/query-recorder.ts'
 import { QueryRing } from '../../query-log/query-ring.ts'
 import { ThreadRelay } from '../../relay/thread-relay.ts'
@@ -35,7 +35,7 @@ const answer = barrier.around(sampler.around((exchange) => recorder.answer(excha
 const intake = new SnapshotIntake(runtime, data)
 const takeUpdates = (): void => intake.keepUp()
 const parts = { answer, relay: relay.listen(), cells: data.cells, takeUpdates }
-const listeners = data.listen.map((address) => new DgramListener(address, parts, gateOf(address, counters)))
+const listeners = data.listen.map((address) => new DgramListener(address, parts, proxyGateOf(address, counters)))
 parentPort!.postMessage(await listenAll(listeners))
 Atomics.store(data.cells, WorkerCell.ready, 1)
 followOrders(data, intake, () => {

@@ -1,4 +1,4 @@
-import { isWildcard } from '@windrose/ip'
+import { isUnspecifiedAddress } from '@windrose/ip'
 import { formatListenAddress, ListenError } from '../../listen-error.ts'
 import type { ThreadSupervisor } from '../../supervisor/thread-supervisor.ts'
 import type { ListenAddress } from '../../threads/thread-data.ts'
@@ -34,7 +34,7 @@ function addThreads(supervisor: ThreadSupervisor, { onEvent }: UdpOptions): UdpT
  * chooses the source address of the reply.
  */
 function warnOfWildcards(addresses: readonly ListenAddress[], onEvent: UdpOptions['onEvent']): void {
-  for (const listen of addresses.filter(({ address }) => isWildcard(address))) {
+  for (const listen of addresses.filter(({ address }) => isUnspecifiedAddress(address))) {
     const message =
       `listening on ${formatListenAddress(listen)} with node:dgram: answers may come from a different address than the query ` +
       'was sent to, and clients drop them. List the addresses of this machine in "listen"'

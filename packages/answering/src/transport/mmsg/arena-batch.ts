@@ -1,4 +1,4 @@
-import { Exchange, type PacketBatch, viewOf } from '@windrose/nameserver'
+import { dataViewOf, Exchange, type PacketBatch } from '@windrose/nameserver'
 import { type Arena, BATCH, MSG_LEN } from './arena.ts'
 
 /** The packets that the kernel has put into an arena, as the name server reads them. */
@@ -21,7 +21,7 @@ export class ArenaBatch implements PacketBatch {
     this.view = arena.view
     this.starts = Int32Array.from({ length: BATCH }, (_, slot) => arena.packetStart(slot))
     this.#packets = Array.from({ length: BATCH }, (_, slot) => arena.packet(slot))
-    this.#views = this.#packets.map(viewOf)
+    this.#views = this.#packets.map(dataViewOf)
   }
 
   /** Notes the length and source address of each packet. */

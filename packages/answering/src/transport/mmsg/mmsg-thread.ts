@@ -1,6 +1,6 @@
 import { parentPort } from 'node:worker_threads'
 import { loadLibc, nameThread, preferThread, shrinkHeap, waitForHelpers } from '@windrose/system'
-import { gateOf } from '../../proxy/proxy-gate.ts'
+import { proxyGateOf } from '../../proxy/proxy-gate.ts'
 import { ThreadRelay } from '../../relay/thread-relay.ts'
 import { receiveOrder } from '../../threads/receive-order.ts'
 import type { ListenOutcome, ThreadData } from '../../threads/thread-data.ts'
@@ -28,7 +28,7 @@ nameThread(libc, data.name)
 const relay = new ThreadRelay(parentPort!, cells)
 const answering = answerInBatches(data, relay)
 const arena = new Arena(data.arena, data.room, libc.addressOf)
-const gates = sockets.map((socket) => gateOf(socket, data.counters))
+const gates = sockets.map((socket) => proxyGateOf(socket, data.counters))
 const loop = new MmsgLoop({ ...answering, libc, arena, sockets, gates, relay })
 if (data.warmUp) {
   const end = performance.now() + WARM_UP_MS

@@ -17,13 +17,13 @@ interface Question {
 }
 
 /** Returns a whole number from 0 to `count - 1`. */
-export type Draw = (count: number) => number
+export type RandomIndex = (count: number) => number
 
 /**
  * Makes up queries for the names of these zones, as resolvers send them. V8 compiles only the branches that have run, and starts
  * again when a query takes another one. So the queries differ in all the ways that are common.
  */
-export function warmUpQueries(zones: ZoneSet, count: number, draw: Draw): Uint8Array[] {
+export function warmUpQueries(zones: ZoneSet, count: number, draw: RandomIndex): Uint8Array[] {
   const kinds = questionsOf(zones, draw)
   return Array.from({ length: count }, (_, i) => {
     const kind = kinds[i % kinds.length]!
@@ -38,7 +38,7 @@ export function warmUpQueries(zones: ZoneSet, count: number, draw: Draw): Uint8A
 }
 
 /** Questions by their kind of answer. No list is empty. */
-function questionsOf(set: ZoneSet, draw: Draw): (readonly Question[])[] {
+function questionsOf(set: ZoneSet, draw: RandomIndex): (readonly Question[])[] {
   const zones = openZones(set)
   const steered: Question[] = []
   const fixed: Question[] = []
@@ -59,11 +59,11 @@ function questionsOf(set: ZoneSet, draw: Draw): (readonly Question[])[] {
 }
 
 /** All numbers below `count`, or `max` of them by chance. */
-function someOf(count: number, max: number, draw: Draw): number[] {
+function someOf(count: number, max: number, draw: RandomIndex): number[] {
   return Array.from({ length: Math.min(count, max) }, (_, i) => (count <= max ? i : draw(count)))
 }
 
-function drawClient(draw: Draw): Prefix | undefined {
+function drawClient(draw: RandomIndex): Prefix | undefined {
   const kind = draw(4)
   if (kind === 0) return undefined
   if (kind > 1) return { address: drawOctets(4, 3, draw), length: 24 }
@@ -74,7 +74,7 @@ function drawClient(draw: Draw): Prefix | undefined {
 }
 
 /** `length` octets, of which the first `drawn` are random and the others 0. */
-function drawOctets(length: number, drawn: number, draw: Draw): Uint8Array {
+function drawOctets(length: number, drawn: number, draw: RandomIndex): Uint8Array {
   return Uint8Array.from({ length }, (_, i) => (i < drawn ? draw(256) : 0))
 }
 

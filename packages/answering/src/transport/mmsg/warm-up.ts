@@ -4,7 +4,7 @@ import type { UdpSocket } from '../../sockets/udp-socket.ts'
 import { type Arena, MSG_CONTROLLEN, MSG_LEN } from './arena.ts'
 import { writePacketInfo } from './control-data.ts'
 import type { MmsgLoop } from './mmsg-loop.ts'
-import { type Draw, warmUpQueries } from './warm-up-queries.ts'
+import { type RandomIndex, warmUpQueries } from './warm-up-queries.ts'
 
 interface WarmUpParts {
   readonly arena: Arena
@@ -44,7 +44,7 @@ export function warmUp({ arena, loop, sockets, zones, goesOn }: WarmUpParts): vo
 }
 
 /** Fills a slot as the kernel would. */
-function deliver(arena: Arena, slot: number, query: Uint8Array, family: 4 | 6, draw: Draw): void {
+function deliver(arena: Arena, slot: number, query: Uint8Array, family: 4 | 6, draw: RandomIndex): void {
   const { octets, view } = arena
   const header = arena.header(slot)
   arena.packet(slot).set(query)
@@ -57,7 +57,7 @@ function deliver(arena: Arena, slot: number, query: Uint8Array, family: 4 | 6, d
 }
 
 /** A random source with the same numbers at each start, so that the speed of a server does not depend on luck. */
-function seededDraw(): Draw {
+function seededDraw(): RandomIndex {
   let state = 1
   return (count) => {
     state = (Math.imul(state, 1664525) + 1013904223) | 0

@@ -6,8 +6,8 @@ import { SocketError } from '../../sockets/udp-socket.ts'
 import { createMap, linkProgram, loadProgram, MapType } from './bpf.ts'
 import { Detour, DetourReason } from './detours.ts'
 import { composeFilter } from './filter.ts'
-import { KEYS_MAX, Key } from './filter-keys.ts'
-import { ROUTE_KEYS_MAX, Route, RouteKey } from './filter-routes.ts'
+import { AddressKey, KEYS_MAX } from './filter-keys.ts'
+import { ROUTE_KEYS_MAX, RouteKey, RouteValue } from './filter-routes.ts'
 import { listLinks, whyNoCard } from './network/links.ts'
 import { withNetlink } from './network/netlink.ts'
 import { readInterface } from './network-interface.ts'
@@ -58,13 +58,13 @@ export async function attachXdp(libc: Libc, name: string): Promise<XdpAttachment
   const keep = (fd: number): number => opened[opened.push(fd) - 1]!
   try {
     const links = withNetlink(libc, listLinks)
-    const card = links.find((one) => one.index === index)
+    const card = links.find((link) => link.index === index)
     const problem = card && whyNoCard(card, links)
     if (problem !== undefined) return { name, problem }
-    const addresses = keep(createMap(libc, MapType.hash, Key.octets, 4, 2 * KEYS_MAX))
+    const addresses = keep(createMap(libc, MapType.hash, AddressKey.octets, 4, 2 * KEYS_MAX))
     const sockets = keep(createMap(libc, MapType.xdpSockets, 4, 4, count))
     const routing = {
-      routes: keep(createMap(libc, MapType.longestPrefix, RouteKey.octets, Route.octets, ROUTE_KEYS_MAX)),
+      routes: keep(createMap(libc, MapType.longestPrefix, RouteKey.octets, RouteValue.octets, ROUTE_KEYS_MAX)),
       detours: keep(createMap(libc, MapType.array, 4, Detour.octets, Object.keys(DetourReason).length)),
     }
     const link = keep(attachFilter(libc, composeFilter(index, { addresses, sockets, ...routing }), index))
@@ -80,7 +80,7 @@ export async function attachXdp(libc: Libc, name: string): Promise<XdpAttachment
 
 /** The interfaces on which the filter is attached. */
 export function attachmentsOf(interfaces: XdpInterfaces): readonly XdpAttachment[] {
-  return interfaces.filter((one) => 'link' in one)
+  return interfaces.filter((candidate) => 'link' in candidate)
 }
 
 /** All descriptors of an attachment. */

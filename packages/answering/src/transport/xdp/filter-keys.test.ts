@@ -1,6 +1,6 @@
 import { formatAddress } from '@windrose/ip'
 import { madeUpLinks } from '../../testing/made-up-links.ts'
-import { filterKeys, KEYS_MAX, Key } from './filter-keys.ts'
+import { AddressKey, filterKeys, KEYS_MAX } from './filter-keys.ts'
 import { stackOn } from './network/links.ts'
 import { ownAddresses } from './network/network-reader.ts'
 
@@ -17,8 +17,8 @@ function keysFor(listened: string[], machine = MACHINE, links = madeUpLinks({ et
   return [...filterKeys({ addresses, groups }, stackOn(links[0]!, links)).keys()]
     .map((key) => Buffer.from(key, 'hex'))
     .map((key) => {
-      const address = formatAddress(key.subarray(0, key[Key.family] === 4 ? 4 : 16))
-      return `${address}#${key.readUInt16BE(Key.port)} at ${key[Key.mac + 5]}`
+      const address = formatAddress(key.subarray(0, key[AddressKey.family] === 4 ? 4 : 16))
+      return `${address}#${key.readUInt16BE(AddressKey.port)} at ${key[AddressKey.mac + 5]}`
     })
 }
 const taken = (...args: Parameters<typeof keysFor>): string[] => keysFor(...args).filter((key) => key.includes('#53'))
@@ -38,7 +38,9 @@ test('a query is taken at the MAC address of the card or of an interface on top 
 })
 
 test("the machine's own addresses and broadcast addresses are not sources of queries", () => {
-  expect(keysFor([])).toEqual(['192.0.2.1', '192.0.3.255', '203.0.113.53', '2001:db8::1'].map((one) => `${one}#0 at 0`))
+  expect(keysFor([])).toEqual(
+    ['192.0.2.1', '192.0.3.255', '203.0.113.53', '2001:db8::1'].map((address) => `${address}#0 at 0`),
+  )
 })
 
 test('addresses that do not fit into the map are left out', () => {

@@ -4,7 +4,7 @@ import type { StackedLink } from './network/links.ts'
 import type { MachineNetwork } from './network/network-reader.ts'
 
 /** The layout of a key in the filter's map of addresses. Its value has four octets. */
-export const Key = { address: 0, mac: 16, port: 22, family: 24, octets: 28 } as const
+export const AddressKey = { address: 0, mac: 16, port: 22, family: 24, octets: 28 } as const
 /** The most keys for sources, and for destinations. Queries to further destinations go to the sockets. */
 export const KEYS_MAX = 4096
 
@@ -23,7 +23,7 @@ export function filterKeys(
 ): MapEntries {
   const sources = addresses.flatMap(({ address, network }) => [address, ...broadcastOf(network)])
   const entries = new Map(
-    [...new Set(sources.map((one) => keyOf(one)))].slice(0, KEYS_MAX).map((key) => [key, wordOf(0)]),
+    [...new Set(sources.map((source) => addressKey(source)))].slice(0, KEYS_MAX).map((key) => [key, wordOf(0)]),
   )
   const limit = entries.size + KEYS_MAX
   const macs = new Set([...stack.values()].flatMap(({ link: { mac } }) => (mac?.length === 6 ? mac.toHex() : [])))
@@ -31,7 +31,7 @@ export function filterKeys(
     for (const [number, group] of groups.entries()) {
       for (const address of group.addresses) {
         if (entries.size === limit) return entries
-        entries.set(keyOf(address, mac, group.port), wordOf(number))
+        entries.set(addressKey(address, mac, group.port), wordOf(number))
       }
     }
   }
@@ -44,12 +44,12 @@ function broadcastOf({ address, length }: Prefix): Address[] {
   return [Uint8Array.from(address, (octet, i) => octet | (0xff >> Math.min(8, Math.max(0, length - 8 * i))))]
 }
 
-function keyOf(address: Address, mac = '', port = 0): string {
-  const key = Buffer.alloc(Key.octets)
-  key.set(address, Key.address)
-  key.write(mac, Key.mac, 'hex')
-  key.writeUInt16BE(port, Key.port)
-  key.writeUInt32LE(address.length === 4 ? 4 : 6, Key.family)
+function addressKey(address: Address, mac = '', port = 0): string {
+  const key = Buffer.alloc(AddressKey.octets)
+  key.set(address, AddressKey.address)
+  key.write(mac, AddressKey.mac, 'hex')
+  key.writeUInt16BE(port, AddressKey.port)
+  key.writeUInt32LE(address.length === 4 ? 4 : 6, AddressKey.family)
   return key.toString('hex')
 }
 

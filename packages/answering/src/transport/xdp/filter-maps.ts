@@ -3,7 +3,7 @@ import type { Libc } from '@windrose/system'
 import type { XdpAttachment } from './attachment.ts'
 import { type MapEntries, readValue, replaceEntries } from './bpf.ts'
 import { Detour, DetourReason } from './detours.ts'
-import { filterKeys, Key } from './filter-keys.ts'
+import { AddressKey, filterKeys } from './filter-keys.ts'
 import { filterRoutes, RouteKey } from './filter-routes.ts'
 import { stackOn } from './network/links.ts'
 import type { MachineNetwork } from './network/network-reader.ts'
@@ -32,11 +32,11 @@ export class FilterMaps {
       this.#write(routing.routes, RouteKey.octets, filterRoutes(...routed))
       this.#routed = routed
     }
-    this.#write(addresses, Key.octets, filterKeys(network, stack))
+    this.#write(addresses, AddressKey.octets, filterKeys(network, stack))
   }
 
   takeNothing(): void {
-    this.#write(this.#attachment.addresses, Key.octets, new Map())
+    this.#write(this.#attachment.addresses, AddressKey.octets, new Map())
   }
 
   /** The value for each DetourReason. */

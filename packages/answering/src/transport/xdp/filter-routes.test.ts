@@ -1,6 +1,6 @@
 import { formatAddress, readAddress, readPrefix } from '@windrose/ip'
 import { madeUpLinks } from '../../testing/made-up-links.ts'
-import { filterRoutes, HOPS_MAX, Hop, Otherwise, ROUTE_KEYS_MAX, Route, RouteKey } from './filter-routes.ts'
+import { filterRoutes, HOPS_MAX, Hop, Otherwise, ROUTE_KEYS_MAX, RouteKey, RouteValue } from './filter-routes.ts'
 import { stackOn } from './network/links.ts'
 
 const LINKS = madeUpLinks({
@@ -40,7 +40,7 @@ function entriesFor(routes: Record<string, string[] | undefined>, neighbours: st
 
 function printEntry([key, value]: Buffer[]): [string, string] {
   const address = formatAddress(key!.subarray(RouteKey.address, RouteKey.address + 4))
-  const hops = Array.from({ length: HOPS_MAX }, (_, i) => value!.subarray(Route.hops + i * Hop.octets))
+  const hops = Array.from({ length: HOPS_MAX }, (_, i) => value!.subarray(RouteValue.hops + i * Hop.octets))
     .filter((hop) => hop.readInt32LE(Hop.tags) !== -1)
     .map((hop) => {
       const tags = hop[Hop.tagBits] === 0 ? 'any' : hop.readInt32LE(Hop.tags).toString(16)
@@ -48,7 +48,7 @@ function printEntry([key, value]: Buffer[]): [string, string] {
     })
   return [
     `${address}/${key![RouteKey.bits]! - 32}`,
-    [Object.keys(Otherwise)[value![Route.otherwise]!], ...hops].join(' '),
+    [Object.keys(Otherwise)[value![RouteValue.otherwise]!], ...hops].join(' '),
   ]
 }
 

@@ -11,7 +11,7 @@ export const Hop = { mac: 0, tags: 8, tagBits: 12, octets: 16 } as const
 /** The most next hops of one route on one card. A query from a further one is treated as from any other neighbour. */
 export const HOPS_MAX = 4
 /** The layout of a value. A query that one of the next hops has brought is taken; `otherwise` is for all others. */
-export const Route = { otherwise: 0, hops: 8, octets: 72 } as const
+export const RouteValue = { otherwise: 0, hops: 8, octets: 72 } as const
 /**
  * What the filter does with a query that none of the next hops has brought. The last three hold only for a query with the tags of the first
  * next hop. Any other is a detour.
@@ -37,12 +37,12 @@ export function filterRoutes(
   { groups, neighbours }: Pick<MachineNetwork, 'groups' | 'neighbours'>,
   stack: ReadonlyMap<number, StackedLink>,
 ): MapEntries {
-  const byAddress = new Map(neighbours.map((one) => [neighbourKey(one.link, one.address), one]))
+  const byAddress = new Map(neighbours.map((neighbour) => [neighbourKey(neighbour.link, neighbour.address), neighbour]))
   const entries = new Map<string, string>()
   const onLinks = new Map<string, number>()
   for (const [group, { networks, routes }] of groups.entries()) {
     for (const { prefix, hops } of routes) {
-      const key = keyOf(group, prefix)
+      const key = routeKey(group, prefix)
       const here = (hops ?? []).filter(({ link }) => stack.has(link))
       const onLink = here.find(({ gateway }) => gateway === undefined)
       if (hops === undefined) {
@@ -68,7 +68,7 @@ export function filterRoutes(
       if (entries.size === ROUTE_KEYS_MAX) return entries
       const { address, link } = client
       if (address.length !== routes[0]?.prefix.address.length) continue
-      const keyAt = (length: number): string => keyOf(group, { address: maskAddress(address, length), length })
+      const keyAt = (length: number): string => routeKey(group, { address: maskAddress(address, length), length })
       const longest = lengths.find((length) => entries.has(keyAt(length)))
       if (longest === undefined || onLinks.get(keyAt(longest)) !== link) continue
       entries.set(keyAt(8 * address.length), byWayOf([{ ...client, ...stack.get(link)! }]))
@@ -94,7 +94,7 @@ function isInside(inner: Prefix, outer: Prefix): boolean {
   return inner.length >= outer.length && containsAddress(outer, inner.address)
 }
 
-function keyOf(group: number, { address, length }: Prefix): string {
+function routeKey(group: number, { address, length }: Prefix): string {
   const key = Buffer.allocUnsafe(RouteKey.octets).fill(0)
   key.writeUInt32LE(8 * (RouteKey.address - RouteKey.group) + length, RouteKey.bits)
   key.writeUInt32LE(group, RouteKey.group)
@@ -104,10 +104,10 @@ function keyOf(group: number, { address, length }: Prefix): string {
 
 function routeValue(otherwise: number, hops: readonly { mac?: Uint8Array; tags: StackedLink['tags'] }[]): string {
   // No query matches a MAC address that is left as it is here.
-  const value = Buffer.allocUnsafe(Route.octets).fill(0xff)
-  value.writeUInt32LE(otherwise, Route.otherwise)
+  const value = Buffer.allocUnsafe(RouteValue.octets).fill(0xff)
+  value.writeUInt32LE(otherwise, RouteValue.otherwise)
   for (const [i, { mac, tags }] of hops.slice(0, HOPS_MAX).entries()) {
-    const at = Route.hops + i * Hop.octets
+    const at = RouteValue.hops + i * Hop.octets
     if (mac !== undefined) value.fill(0, at + Hop.mac, at + Hop.tags).set(mac, at + Hop.mac)
     if (tags === 'any') value.fill(0, at + Hop.tags, at + Hop.octets)
     else value.writeInt32LE(tags, at + Hop.tags)

@@ -14,8 +14,8 @@ import {
   store,
 } from './bpf-assembler.ts'
 import { Detour, DetourReason } from './detours.ts'
-import { Key } from './filter-keys.ts'
-import { HOPS_MAX, Hop, Otherwise, Route, RouteKey } from './filter-routes.ts'
+import { AddressKey } from './filter-keys.ts'
+import { HOPS_MAX, Hop, Otherwise, RouteKey, RouteValue } from './filter-routes.ts'
 import {
   Ethernet,
   EtherType,
@@ -76,7 +76,7 @@ const STACK = 'r10'
 const DESTINATION = -32
 const SOURCE = -64
 /** The key of the route ends with the address in SOURCE. */
-const ROUTE = SOURCE + Key.address - RouteKey.address
+const ROUTE = SOURCE + AddressKey.address - RouteKey.address
 /** The DetourReason, and the VLAN IDs and source MAC address of the frame, as a Hop has them. */
 const REASON = ROUTE - 4
 const TAGS = ROUTE - 8
@@ -103,7 +103,7 @@ function ethernet(): BpfCode {
     need(Ethernet.octets + TAGS_MAX * TAG_OCTETS),
     // The response would go to a whole group.
     [load(1, 'r1', AT, Ethernet.source), passIf('r1', '&', 1)],
-    [copyMac(Ethernet.destination, DESTINATION + Key.mac), copyMac(Ethernet.source, NEIGHBOUR)],
+    [copyMac(Ethernet.destination, DESTINATION + AddressKey.mac), copyMac(Ethernet.source, NEIGHBOUR)],
     [compute('r2', '=', 0), steps(0, TAGS_MAX, 1).map(skipTag)],
     ['type', store(4, STACK, TAGS, 'r2'), load(2, 'r1', AT, Ethernet.type), compute(AT, '+=', Ethernet.octets)],
   ]
@@ -143,7 +143,7 @@ function udp(): BpfCode {
     [load(2, 'r1', AT, Udp.source), passIf('r1', '==', 0)],
     // NOTIFY and UPDATE change things, so the firewall shall see them.
     [load(1, 'r1', AT, Udp.octets + 2), passIf('r1', '&', OPCODE_BITS)],
-    copy(2, Udp.destination, DESTINATION + Key.port),
+    copy(2, Udp.destination, DESTINATION + AddressKey.port),
   ]
 }
 
@@ -158,7 +158,7 @@ function udpChecksum(): BpfCode {
   return [
     // Only IPv4 may go without.
     [load(2, 'r1', AT, Udp.checksum), jumpIf('r1', '!=', 0, 'sum')],
-    [load(4, 'r1', STACK, DESTINATION + Key.family), jumpIf('r1', '==', 4, 'route'), jump('pass')],
+    [load(4, 'r1', STACK, DESTINATION + AddressKey.family), jumpIf('r1', '==', 4, 'route'), jump('pass')],
     ['sum', addToSum(2, Udp.length), compute(SUM, '+=', asLoaded(PROTOCOL_UDP))],
     // The kernel accepts only loops that visibly end.
     compute('r3', '=', (Udp.octets + QUERY_MAX) / 4),
@@ -182,10 +182,10 @@ function route(routes: number, detours: number): BpfCode {
   return [
     store(4, STACK, ROUTE + RouteKey.bits, 8 * (RouteKey.octets - RouteKey.group)),
     [lookUp(routes, ROUTE), passIf('r0', '==', 0), load(8, NEXT_HOP, STACK, NEIGHBOUR)],
-    steps(Route.hops, Route.hops + HOPS_MAX * Hop.octets, Hop.octets).map(takeIfFrom),
-    [load(4, 'r3', 'r0', Route.otherwise), jumpIf('r3', '==', Otherwise.detour, 'other route')],
-    [needTags(Route.hops, 'other route'), jumpIf('r3', '==', Otherwise.sendBack, 'take')],
-    [jumpIf('r3', '==', Otherwise.guess, 'guess'), load(8, NEXT_HOP, 'r0', Route.hops + Hop.mac), jump('take')],
+    steps(RouteValue.hops, RouteValue.hops + HOPS_MAX * Hop.octets, Hop.octets).map(takeIfFrom),
+    [load(4, 'r3', 'r0', RouteValue.otherwise), jumpIf('r3', '==', Otherwise.detour, 'other route')],
+    [needTags(RouteValue.hops, 'other route'), jumpIf('r3', '==', Otherwise.sendBack, 'take')],
+    [jumpIf('r3', '==', Otherwise.guess, 'guess'), load(8, NEXT_HOP, 'r0', RouteValue.hops + Hop.mac), jump('take')],
     ['guess', store(4, STACK, REASON, DetourReason.router), countDetour(detours)],
   ]
 }
@@ -206,7 +206,10 @@ function countDetour(detours: number): BpfCode {
   const note = (from: number, to: number): BpfCode => [load(4, 'r1', STACK, SOURCE + from), store(4, 'r0', to, 'r1')]
   return [
     [lookUp(detours, REASON), passIf('r0', '==', 0)],
-    [steps(0, 16, 4).map((at) => note(Key.address + at, Detour.address + at)), note(Key.family, Detour.family)],
+    [
+      steps(0, 16, 4).map((at) => note(AddressKey.address + at, Detour.address + at)),
+      note(AddressKey.family, Detour.family),
+    ],
     [load(4, 'r1', 'r0', Detour.count), compute('r1', '+=', 1), store(4, 'r0', Detour.count, 'r1')],
   ]
 }
@@ -214,8 +217,8 @@ function countDetour(detours: number): BpfCode {
 /** Puts the source address at `offset` and the destination after it into the keys, and begins the sum with both. */
 function noteAddresses(family: 4 | 6, offset: number, length: number): BpfCode {
   const note = (key: number, from: number): BpfCode => [
-    store(4, STACK, key + Key.family, family),
-    steps(0, length, 4).map((at) => [addToSum(4, from + at), store(4, STACK, key + Key.address + at, 'r1')]),
+    store(4, STACK, key + AddressKey.family, family),
+    steps(0, length, 4).map((at) => [addToSum(4, from + at), store(4, STACK, key + AddressKey.address + at, 'r1')]),
   ]
   return [compute(SUM, '=', 0), note(SOURCE, offset), note(DESTINATION, offset + length)]
 }

@@ -1,4 +1,4 @@
-import { BATCH_MAX, copyOctets, Exchange, type PacketBatch, viewOf } from '@windrose/nameserver'
+import { BATCH_MAX, copyOctets, dataViewOf, Exchange, type PacketBatch } from '@windrose/nameserver'
 import { familyAt, findIpHeader, HEADERS_MAX, headersBefore, Ipv4, Ipv6, NO_QUERY, QUERY_MAX } from './frame.ts'
 import { BLOCK_OCTETS } from './reply-frame.ts'
 import { FRAME_OCTETS } from './xdp-socket.ts'
@@ -81,7 +81,7 @@ export class FrameBatch implements PacketBatch {
       const room = Math.max(QUERY_MAX, Math.min(RESPONSE_MAX, mtu - headersBefore(family)))
       return Array.from(this.starts, (start) => this.octets.subarray(start, start + room))
     })
-    this.#views = this.#packets.map(viewOf)
+    this.#views = this.#packets.map(dataViewOf)
   }
 }
 

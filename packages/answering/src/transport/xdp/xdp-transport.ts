@@ -14,7 +14,7 @@ export function xdpTransport(
   interfaces: XdpInterfaces,
   onRefusals: (refusals: readonly XdpRefusal[]) => void,
 ): Transport {
-  const refused = interfaces.filter((one) => 'problem' in one)
+  const refused = interfaces.filter((candidate) => 'problem' in candidate)
   const attachments = attachmentsOf(interfaces)
   // There are no attachments without it.
   const libc = sockets.libc as Libc

@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import type { BodyOf, Routes } from '../../route.ts'
+import type { BodyOf, RouteTable } from '../../route.ts'
 import { RolloutBody } from './rollouts.ts'
 
 export type ConfigBody = BodyOf<typeof ConfigBody>
@@ -46,4 +46,4 @@ export const CONFIG_ROUTES = {
         stateDir: z.string(),
       }),
   },
-} as const satisfies Routes
+} as const satisfies RouteTable

@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import type { BodyOf, Routes } from '../../route.ts'
+import type { BodyOf, RouteTable } from '../../route.ts'
 import { UPLOAD_KIB } from '../candidate-fields.ts'
 import { ProblemBody } from '../errors.ts'
 import { author, count, line, time } from '../fields.ts'
@@ -191,4 +191,4 @@ export const ROLLOUT_ROUTES = {
     output: RolloutBody,
     errors: [404, 409, 503],
   },
-} as const satisfies Routes
+} as const satisfies RouteTable

@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import type { BodyOf, Routes, Sent } from '../../route.ts'
+import type { BodyOf, RequestOf, RouteTable } from '../../route.ts'
 import { configuration, files, NO_CONFIGURATION, namesConfiguration, UPLOAD_KIB } from '../candidate-fields.ts'
 import { PlannedChainBody } from '../changes/chain-fields.ts'
 import { overrule, RolloutBody, rollbackTarget, since } from '../changes/rollouts.ts'
@@ -184,7 +184,7 @@ export const PlanBody = () =>
   })
 
 /** The request for a plan. */
-export type PlanRequest = Sent<typeof PlanRequest>
+export type PlanRequest = RequestOf<typeof PlanRequest>
 const PlanRequest = z
   .strictObject({
     config: configuration.optional().describe(configuration.description!),
@@ -223,4 +223,4 @@ export const PLAN_ROUTES = {
     errors: [404, 409, 422, 503],
     quota: 'uploads',
   },
-} as const satisfies Routes
+} as const satisfies RouteTable

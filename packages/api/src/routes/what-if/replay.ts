@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import { type BodyOf, named, type Routes, type Sent } from '../../route.ts'
+import { type BodyOf, named, type RequestOf, type RouteTable } from '../../route.ts'
 import {
   configuration,
   files,
@@ -71,7 +71,7 @@ export const ReplayBody = named('ReplayBody', () =>
 )
 
 /** The request for a replay. */
-export type ReplayRequest = Sent<typeof ReplayRequest>
+export type ReplayRequest = RequestOf<typeof ReplayRequest>
 const ReplayRequest = z
   .strictObject({ config: configuration, files, queries: z.string().describe(RECORDED) })
   .refine(namesConfiguration, NO_CONFIGURATION)
@@ -88,4 +88,4 @@ export const REPLAY_ROUTES = {
     maxBodyKib: UPLOAD_KIB,
     quota: 'uploads',
   },
-} as const satisfies Routes
+} as const satisfies RouteTable

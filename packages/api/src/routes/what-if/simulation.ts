@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import { type BodyOf, named, type Routes, type Sent, type Unchanged } from '../../route.ts'
+import { type BodyOf, type DeepReadonly, named, type RequestOf, type RouteTable } from '../../route.ts'
 import {
   configuration,
   files,
@@ -199,7 +199,7 @@ const sites = z.array(z.string()).default([])
 /** A state that a simulation assumes for a target. */
 export type StateChange = NonNullable<SimulationRequest['set']>[number]
 /** The request for a simulation. */
-export type SimulationRequest = Sent<typeof SimulationRequest>
+export type SimulationRequest = RequestOf<typeof SimulationRequest>
 export const SimulationRequest = z
   .strictObject({
     type: z.enum(['A', 'AAAA']).default('A').describe('A or AAAA'),
@@ -221,7 +221,7 @@ export const SimulationRequest = z
   )
   .refine(namesConfiguration, NO_CONFIGURATION)
 /** The request for a simulation, as the server reads it. */
-export type WhatIf = Unchanged<z.output<typeof SimulationRequest>>
+export type WhatIf = DeepReadonly<z.output<typeof SimulationRequest>>
 
 /** The route that simulates a change. */
 export const SIMULATION_ROUTES = {
@@ -235,4 +235,4 @@ export const SIMULATION_ROUTES = {
     maxBodyKib: UPLOAD_KIB,
     quota: 'uploads',
   },
-} as const satisfies Routes
+} as const satisfies RouteTable

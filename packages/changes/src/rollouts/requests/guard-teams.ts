@@ -1,4 +1,4 @@
-import { type Configuration, filesOfTeam, isBlank, type RevisionFiles } from '@windrose/config'
+import { type Configuration, filesOfTeam, isBlankTeam, type RevisionFiles } from '@windrose/config'
 import { ApiError } from '@windrose/core'
 import { formatFirst } from '@windrose/text'
 
@@ -10,7 +10,7 @@ export function guardTeams(
   overrule: readonly string[] = [],
 ): void {
   for (const { name } of before.teams ?? []) {
-    if (overrule.includes(name) || isBlank(filesOfTeam(teams, name))) continue
+    if (overrule.includes(name) || isBlankTeam(filesOfTeam(teams, name))) continue
     const lost = findLostEntries(before, after, name)
     if (lost.length === 0) continue
     throw new ApiError(
@@ -38,7 +38,7 @@ export function withoutFormerTeams(
 ): RevisionFiles {
   const has = ({ teams = [] }: Configuration, team: string): boolean => teams.some(({ name }) => name === team)
   const kept = Object.entries(revision.teams ?? {}).filter(
-    ([name, own]) => has(after, name) || (has(before, name) && !isBlank(own)),
+    ([name, own]) => has(after, name) || (has(before, name) && !isBlankTeam(own)),
   )
   // The same object lets the first server use what it has compiled of it.
   if (revision.teams === undefined || (kept.length > 0 && kept.length === Object.keys(revision.teams).length))

@@ -5,7 +5,7 @@ import { admitWayBack } from '../../what-if/candidate.ts'
 import type { LatestChange } from '../../what-if/plan-route.ts'
 import { withTeamsOf } from '../../what-if/with-teams.ts'
 import type { Rollout } from '../ledger.ts'
-import { type Owner, ownRollouts, previousOf } from '../owners.ts'
+import { ownRollouts, previousOf, type RolloutOwner } from '../owners.ts'
 import type { RolloutDriver } from '../rollout-driver.ts'
 
 /**
@@ -15,7 +15,7 @@ import type { RolloutDriver } from '../rollout-driver.ts'
 export async function findLatestChange(
   { served, loader }: Server,
   rollouts: RolloutDriver,
-  { team, since }: { readonly team?: Owner; readonly since: string | undefined },
+  { team, since }: { readonly team?: RolloutOwner; readonly since: string | undefined },
 ): Promise<LatestChange | undefined> {
   const { head, running, done } = ownRollouts(rollouts.ledger, team)
   if (head === undefined || running !== undefined || since === `after:${head.id}`) return undefined

@@ -1,7 +1,7 @@
 import { resolve } from 'node:path'
 import { type RevisionFiles, revisionEntry, withRevisionUnpacked } from '@windrose/config'
 import type { Call, Host } from '@windrose/core'
-import { ApiError, flattenProblem, whoAsks } from '@windrose/core'
+import { ApiError, callerKeyOf, flattenProblem } from '@windrose/core'
 import type { Compiled } from '@windrose/snapshot'
 
 /** A server's own files as a revision: as they were compiled, whatever the disk has now. Throws an ApiError. */
@@ -14,7 +14,7 @@ export async function packOwn(
   const file = resolve(configuration.file)
   const saved = [...all].filter(([path]) => path === revisionEntry(file))
   const contents = saved.length === 0 ? all : withRevisionUnpacked(new Map(saved), file)
-  const packed = await whatIf.run({ kind: 'pack', file, contents }, whoAsks(request), signal, isUrgent)
+  const packed = await whatIf.run({ kind: 'pack', file, contents }, callerKeyOf(request), signal, isUrgent)
   if ('files' in packed) return packed
   if ('unavailable' in packed) throw new ApiError(503, packed.unavailable)
   // A team may not read these files.

@@ -13,9 +13,17 @@ import { guardTeams, withoutFormerTeams } from './guard-teams.ts'
 import { refuseRemovedNames } from './keep-names.ts'
 import { findLatestChange } from './latest-change.ts'
 import { packOwn } from './pack-own.ts'
-import { planRollback, type WayBack } from './plan-rollback.ts'
+import { planRollback, type RollbackTarget } from './plan-rollback.ts'
 import { orThrowRefusal } from './refusals.ts'
-import { bodyOf, type Change, compress, obtainOf, type PreparedChange, refuseUnlessReady, rollOut } from './roll-out.ts'
+import {
+  compressWithinLimit,
+  obtainRevisionOf,
+  type PreparedChange,
+  type RolloutRequest,
+  refuseUnlessReady,
+  rollOut,
+  rolloutBody,
+} from './roll-out.ts'
 
 /** The routes that change the platform's files. Those of teams stay as they are. */
 export function addPlatformRoutes(server: Server, rollouts: RolloutDriver, makePlan: Planner): void {
@@ -24,7 +32,7 @@ export function addPlatformRoutes(server: Server, rollouts: RolloutDriver, makeP
 
   // A plan must refuse what its apply would, and before the work.
   const planIfItFits: Planner = async (candidate, ...rest) => {
-    if (candidate.files.revision !== undefined) await compress(host, candidate.files.revision)
+    if (candidate.files.revision !== undefined) await compressWithinLimit(host, candidate.files.revision)
     return makePlan(candidate, ...rest)
   }
   addPlanRoute(server, planIfItFits, (since) => findLatestChange(server, rollouts, { since }))
@@ -34,10 +42,10 @@ export function addPlatformRoutes(server: Server, rollouts: RolloutDriver, makeP
     const { files, parent, plan, origin, allowUnserved, reason, author } = input
     const sent = readRevisionFiles({ files })
     if ('problem' in sent) throw new ApiError(400, sent.problem)
-    const prepare: Change['prepare'] = async (inForce, signal) => {
+    const prepare: RolloutRequest['prepare'] = async (inForce, signal) => {
       const revision = withTeamsOf(sent, inForce, input.overrule)
       // Only to refuse what is too large before it is compiled.
-      await compress(host, revision)
+      await compressWithinLimit(host, revision)
       const tried = orRefuse(await reloader.tryRevision(revision, { isSent: true, signal }))
       if (input.keepNames) refuseRemovedNames(served.current.compiled, tried)
       // The contents have the revision without comments and unused files.
@@ -52,13 +60,13 @@ export function addPlatformRoutes(server: Server, rollouts: RolloutDriver, makeP
 
   /** What a rollback serves: a revision with the present files of all teams, the own files as they were, or undefined for those on the disk. */
   async function wayBack(
-    { earlier, rereads }: WayBack,
+    { earlier, rereads }: RollbackTarget,
     inForce: RevisionFiles | undefined,
     overrule: readonly string[] | undefined,
     call: Call,
   ): Promise<RevisionFiles | undefined> {
     if (earlier !== undefined && earlier.content !== null)
-      return withTeamsOf(await obtainOf(rollouts, earlier), inForce, overrule)
+      return withTeamsOf(await obtainRevisionOf(rollouts, earlier), inForce, overrule)
     const own = rereads ? undefined : rollouts.ownSettings
     if (inForce?.teams === undefined) return own
     // Own files have no teams' files, so this server's become a revision for all.
@@ -79,7 +87,7 @@ export function addPlatformRoutes(server: Server, rollouts: RolloutDriver, makeP
     const plan = orThrowRefusal(planRollback(rollouts.ledger, input))
     const asked = { author: authorOf(caller, input.author), reason: input.reason }
     if (plan.action === 'abort') await rollouts.abort(plan.rollout, asked)
-    if (plan.action !== 'begin') return bodyOf(rollouts, plan.rollout.id)
+    if (plan.action !== 'begin') return rolloutBody(rollouts, plan.rollout.id)
     const { aborts, parent, what } = plan
     const tryWayBack = async (inForce: RevisionFiles | undefined) => {
       const revision = await wayBack(plan, inForce, input.overrule, call)
@@ -109,15 +117,15 @@ export function addPlatformRoutes(server: Server, rollouts: RolloutDriver, makeP
 
   routes.add('POST /api/v1/rollouts/{id}/dismissal', async ({ id, author }, { caller }) => {
     refuseUnlessReady(rollouts)
-    const lost = lostRollouts(rollouts.ledger).find((one) => one.id === id)
+    const lost = lostRollouts(rollouts.ledger).find((rollout) => rollout.id === id)
     if (lost === undefined)
       throw new ApiError(404, `no rollout ${JSON.stringify(id)} is lost: "windrose status" lists those that are`)
     await rollouts.dismiss(lost, authorOf(caller, author))
-    return bodyOf(rollouts, id)
+    return rolloutBody(rollouts, id)
   })
 }
 
-interface Leave {
+interface Consent {
   readonly allowBrokenChain?: boolean | undefined
   readonly overrule?: readonly string[] | undefined
 }
@@ -127,7 +135,7 @@ async function guard(
   server: Server,
   next: Compiled,
   revision: RevisionFiles | undefined,
-  { allowBrokenChain = false, overrule }: Leave,
+  { allowBrokenChain = false, overrule }: Consent,
 ): Promise<PreparedChange> {
   const before = server.served.current.compiled
   if (revision !== undefined) guardTeams(before.configuration, next.configuration, revision, overrule)

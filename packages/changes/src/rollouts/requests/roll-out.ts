@@ -3,20 +3,20 @@ import type { RevisionFiles } from '@windrose/config'
 import type { Call, Host, Server } from '@windrose/core'
 import { ApiError } from '@windrose/core'
 import { formatSpan, printableText } from '@windrose/text'
-import { headOf, phaseOf, type Rollout, runningOf } from '../ledger.ts'
-import { type Owner, ownerFacts, ownRollouts, teamHeadsOf } from '../owners.ts'
-import { compressRevision, hashOf, PACKED_OCTETS_MAX, type PackedRevision } from '../revision-cache.ts'
+import { headRollout, type Rollout, rolloutPhase, runningRollout } from '../ledger.ts'
+import { ownerFacts, ownRollouts, type RolloutOwner, teamHeadsOf } from '../owners.ts'
+import { compressRevision, PACKED_OCTETS_MAX, type PackedRevision, revisionHash } from '../revision-cache.ts'
 import type { RolloutDriver } from '../rollout-driver.ts'
 import { ROLLOUT_DEADLINE_MS } from '../step-rollouts.ts'
 import { WAITING_MAX } from '../turns.ts'
 import { orThrowRefusal, refuseBeside, refuseIfChanged } from './refusals.ts'
 
 /** The response to a request that begins a rollout. */
-export type BegunBody = Output<'POST /api/v1/rollouts'>
+export type BegunRolloutBody = Output<'POST /api/v1/rollouts'>
 
 /** What an owner asks for. */
-export interface Change {
-  readonly team?: Owner
+export interface RolloutRequest {
+  readonly team?: RolloutOwner
   /** The owner's head that the caller has seen. Undefined: any. */
   readonly parent: string | null | undefined
   readonly about: Pick<Rollout, 'kind' | 'author' | 'reason' | 'plan' | 'origin' | 'allowUnserved'>
@@ -28,7 +28,7 @@ export interface Change {
 }
 
 /** The revision that a request has led to, with its warnings. */
-export interface PreparedChange extends Pick<BegunBody, 'warnings' | 'chains'> {
+export interface PreparedChange extends Pick<BegunRolloutBody, 'warnings' | 'chains'> {
   /** Undefined for each server's own files. */
   readonly revision: RevisionFiles | undefined
   readonly rereads?: boolean
@@ -41,32 +41,32 @@ export interface PreparedChange extends Pick<BegunBody, 'warnings' | 'chains'> {
 export async function rollOut(
   server: Server,
   rollouts: RolloutDriver,
-  change: Change,
+  change: RolloutRequest,
   { signal, request }: Call,
-): Promise<BegunBody> {
+): Promise<BegunRolloutBody> {
   refuseUnlessReady(rollouts)
   const hasTeams = server.served.current.compiled.configuration.teams !== undefined
-  if (hasTeams || Object.keys(teamHeadsOf(headOf(rollouts.ledger))).length > 0) {
+  if (hasTeams || Object.keys(teamHeadsOf(headRollout(rollouts.ledger))).length > 0) {
     // A connection that is silent for two minutes would be closed. Requests that tests inject have none.
     request.socket.setTimeout?.(TURN_MAX_MS + 2 * ROLLOUT_DEADLINE_MS)
     return inTurn(server, rollouts, change, signal)
   }
   const refuseUnlessFree = (): boolean => {
-    const running = runningOf(rollouts.ledger)
+    const running = runningRollout(rollouts.ledger)
     orThrowRefusal(running === undefined ? refuseIfChanged(rollouts.ledger, change) : refuseBeside(running))
     return true
   }
   refuseUnlessFree()
   const begun = (await attempt(server, rollouts, change, signal, refuseUnlessFree))!
-  return { ...bodyOf(rollouts, begun.id), ...begun.found }
+  return { ...rolloutBody(rollouts, begun.id), ...begun.found }
 }
 
 async function inTurn(
   server: Server,
   rollouts: RolloutDriver,
-  change: Change,
+  change: RolloutRequest,
   signal: AbortSignal,
-): Promise<BegunBody> {
+): Promise<BegunRolloutBody> {
   const { host, fleet, lifecycle } = server
   const endsAt = fleet.clock.now() + TURN_MAX_MS
   const waiter = rollouts.turns.join(change.team, fleet.clock.now())
@@ -77,12 +77,12 @@ async function inTurn(
   try {
     for (; ; await host.clock.sleep(POLL_MS)) {
       const rollout = lastRollout()
-      const phase = rollout && phaseOf(rollouts.ledger, rollout)
+      const phase = rollout && rolloutPhase(rollouts.ledger, rollout)
       const isOpen = (phase === 'first' || phase === 'rest') && !signal.aborted && !lifecycle.stopping.aborted
       if (isOpen) continue
       // One that had lost may be finished by the others after all.
       if (rollout !== undefined && (phase !== 'lost' || rollout.doneAt !== undefined))
-        return { ...bodyOf(rollouts, rollout.id), ...last!.found }
+        return { ...rolloutBody(rollouts, rollout.id), ...last!.found }
       signal.throwIfAborted()
       refuseUnlessReady(rollouts)
       if (fleet.clock.now() > endsAt)
@@ -90,8 +90,8 @@ async function inTurn(
       if (!rollouts.isDue(waiter)) continue
       await rollouts.untilBack()
       orThrowRefusal(refuseIfChanged(rollouts.ledger, change))
-      const head = headOf(rollouts.ledger)?.id
-      const hasTurn = (): boolean => headOf(rollouts.ledger)?.id === head && rollouts.isDue(waiter)
+      const head = headRollout(rollouts.ledger)?.id
+      const hasTurn = (): boolean => headRollout(rollouts.ledger)?.id === head && rollouts.isDue(waiter)
       last = (await attemptInTurn(server, rollouts, change, signal, hasTurn)) ?? last
     }
   } finally {
@@ -106,7 +106,7 @@ interface Attempt {
   /** Of the new rollout, or of the owner's head if nothing would change. */
   readonly id: string
   readonly hasBegun: boolean
-  readonly found: Pick<BegunBody, 'warnings' | 'chains'>
+  readonly found: Pick<BegunRolloutBody, 'warnings' | 'chains'>
 }
 
 /**
@@ -116,12 +116,12 @@ interface Attempt {
 async function attemptInTurn(
   server: Server,
   rollouts: RolloutDriver,
-  change: Change,
+  change: RolloutRequest,
   signal: AbortSignal,
   hasTurn: () => boolean,
 ): Promise<Attempt | undefined> {
   const overtaken = new AbortController()
-  const prepare: Change['prepare'] = (...inputs) => {
+  const prepare: RolloutRequest['prepare'] = (...inputs) => {
     const stopWatching = server.host.clock.every(POLL_MS, () => hasTurn() || overtaken.abort())
     return change.prepare(...inputs).finally(stopWatching)
   }
@@ -137,7 +137,7 @@ async function attemptInTurn(
 async function attempt(
   { host }: Server,
   rollouts: RolloutDriver,
-  { team, about, prepare }: Change,
+  { team, about, prepare }: RolloutRequest,
   signal: AbortSignal,
   isStillFree: () => boolean,
 ): Promise<Attempt | undefined> {
@@ -145,7 +145,7 @@ async function attempt(
   if (prepared === undefined)
     return isStillFree() ? { id: ownRollouts(rollouts.ledger, team).head!.id, hasBegun: false, found: {} } : undefined
   const { revision, rereads, ...found } = prepared
-  const packed = revision && (await compress(host, revision))
+  const packed = revision && (await compressWithinLimit(host, revision))
   // Compiling takes a while: the caller may have left, and another rollout may have begun.
   signal.throwIfAborted()
   refuseUnlessReady(rollouts)
@@ -155,7 +155,7 @@ async function attempt(
   const asked = {
     ...about,
     ...facts,
-    ...(own && { ownContent: hashOf({ files: own }) }),
+    ...(own && { ownContent: revisionHash({ files: own }) }),
     ...(rereads && { rereads }),
     plan: printablePlan(about.plan).slice(0, PLAN_MAX),
     content: packed?.hash ?? null,
@@ -167,7 +167,7 @@ async function attempt(
 const PLAN_MAX = 4000
 
 /** Compresses a revision. Throws an ApiError if the result is too large. */
-export async function compress({ compression }: Host, revision: RevisionFiles): Promise<PackedRevision> {
+export async function compressWithinLimit({ compression }: Host, revision: RevisionFiles): Promise<PackedRevision> {
   const packed = await compressRevision(compression, revision)
   if (packed.gzipped.length <= PACKED_OCTETS_MAX) return packed
   const sizes = `${packed.gzipped.length} bytes when compressed, the limit is ${PACKED_OCTETS_MAX}`
@@ -175,8 +175,8 @@ export async function compress({ compression }: Host, revision: RevisionFiles): 
 }
 
 /** A rollout as the API shows it. */
-export function bodyOf(rollouts: RolloutDriver, id: string): BegunBody {
-  return rollouts.list().rollouts.find((one) => one.id === id)!
+export function rolloutBody(rollouts: RolloutDriver, id: string): BegunRolloutBody {
+  return rollouts.list().rollouts.find((rollout) => rollout.id === id)!
 }
 
 /** Throws an ApiError unless this server can begin a rollout. */
@@ -187,7 +187,10 @@ export function refuseUnlessReady({ unavailable, isInformed }: RolloutDriver): v
 }
 
 /** The revision of a rollout that has one. Throws an ApiError if no server offers it. */
-export async function obtainOf(rollouts: RolloutDriver, { id, content, agreed }: Rollout): Promise<RevisionFiles> {
+export async function obtainRevisionOf(
+  rollouts: RolloutDriver,
+  { id, content, agreed }: Rollout,
+): Promise<RevisionFiles> {
   const packed = await rollouts.obtain(content!)
   if (packed !== undefined) return packed.revision
   const others = `ask another that has served it, such as ${agreed.slice(0, 3).join(' or ')}`

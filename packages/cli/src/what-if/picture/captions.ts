@@ -3,7 +3,10 @@ import type { SimulatedServiceBody, SimulationBody } from '@windrose/api'
 import { splitLinks } from '@windrose/messages'
 
 /** The title of a service's picture: `web A: kill fra`, `web A, every endpoint up`. */
-export function titleOf({ type, changes, before, after }: SimulationBody, { service }: SimulatedServiceBody): string {
+export function pictureTitle(
+  { type, changes, before, after }: SimulationBody,
+  { service }: SimulatedServiceBody,
+): string {
   // For the path of a candidate, the file name is enough.
   const shorten = (change: string): string => change.replace(after.file, () => basename(after.file))
   if (changes.length > 0) return `${service} ${type}: ${changes.map(shorten).join(', ')}`

@@ -1,12 +1,12 @@
 import type { FamiliesBody, PopulationBody, RegionBody, SimulatedServiceBody } from '@windrose/api'
 import { countryCoordinates, equalEarth, regionShapes, WORLD_SHAPES, WORLD_WIDTH } from '@windrose/geo'
 import { formatAlignedPercent, formatLargeNumber } from '@windrose/text'
-import { formatSite } from '../print-shares.ts'
+import { formatSiteLabel } from '../format-shares.ts'
 import { escapeXml } from './captions.ts'
 import type { SiteFills } from './site-fills.ts'
 
 /** The state that a map shows; `only` if there is no change to compare. */
-export type Moment = 'before' | 'after' | 'only'
+export type MapMoment = 'before' | 'after' | 'only'
 
 /** The width of a map in units of the picture. */
 export const MAP_WIDTH = 960
@@ -22,8 +22,8 @@ export function shapeDefinitions(): string {
 }
 
 /** Draws each country, or each of its regions, in the colour of the site that most of its clients go to. The tooltip has the numbers. */
-export function drawCountries(service: SimulatedServiceBody, moment: Moment, fills: SiteFills): string {
-  const known = new Map(service.countries.map((one) => [one.country, one]))
+export function drawCountries(service: SimulatedServiceBody, moment: MapMoment, fills: SiteFills): string {
+  const known = new Map(service.countries.map((country) => [country.country, country]))
   const land = Object.keys(WORLD_SHAPES).map((code) => {
     const country = known.get(code)
     const shape = `href="#land-${code}"`
@@ -39,7 +39,7 @@ export function drawCountries(service: SimulatedServiceBody, moment: Moment, fil
 
 const LAND_SCALE = WORLD_WIDTH / MAP_WIDTH
 
-function drawRegions(regions: readonly RegionBody[], moment: Moment, fills: SiteFills): string {
+function drawRegions(regions: readonly RegionBody[], moment: MapMoment, fills: SiteFills): string {
   const attributesOfRegion = ({ before, after }: RegionBody): string =>
     `class="region${moment === 'after' && before === after ? ' stays' : ''}" fill="${fills.fill(moment === 'after' ? after : before, LAND_SCALE)}"`
   return regionShapes(regions, attributesOfRegion, WORLD_WIDTH)
@@ -48,7 +48,7 @@ function drawRegions(regions: readonly RegionBody[], moment: Moment, fills: Site
 }
 
 /** Countries that are too small for a shape are drawn as dots. */
-function drawSmall(known: ReadonlyMap<string, FamiliesBody>, moment: Moment, fills: SiteFills): string[] {
+function drawSmall(known: ReadonlyMap<string, FamiliesBody>, moment: MapMoment, fills: SiteFills): string[] {
   return [...known].flatMap(([code, country]) => {
     const point = code in WORLD_SHAPES ? undefined : countryCoordinates(code)
     if (point === undefined) return []
@@ -63,7 +63,7 @@ function populationOf({ ipv4, ipv6 }: FamiliesBody): PopulationBody {
   return ipv4.units > 0 ? ipv4 : ipv6
 }
 
-function attributesOf(country: FamiliesBody, moment: Moment, fills: SiteFills, scale: number): string {
+function attributesOf(country: FamiliesBody, moment: MapMoment, fills: SiteFills, scale: number): string {
   const population = populationOf(country)
   const [first, second] = moment === 'after' ? population.after : population.before
   if (first === undefined) return 'class="land"'
@@ -81,7 +81,7 @@ function attributesOf(country: FamiliesBody, moment: Moment, fills: SiteFills, s
 const STRIPES_FROM = 0.2
 const STAYS_BELOW = 0.005
 
-function describeCountry(code: string, { ipv4, ipv6 }: FamiliesBody, moment: Moment): string {
+function describeCountry(code: string, { ipv4, ipv6 }: FamiliesBody, moment: MapMoment): string {
   const lines = [
     { name: '/24s', population: ipv4 },
     { name: '/48s', population: ipv6 },
@@ -95,7 +95,7 @@ function describeCountry(code: string, { ipv4, ipv6 }: FamiliesBody, moment: Mom
 }
 
 function describeShares(shares: PopulationBody['before']): string {
-  return shares.map(({ site, share }) => `${formatSite(site)} ${formatAlignedPercent(share)}`).join(', ')
+  return shares.map(({ site, share }) => `${formatSiteLabel(site)} ${formatAlignedPercent(share)}`).join(', ')
 }
 
 const NAMES = new Intl.DisplayNames(['en'], { type: 'region' })

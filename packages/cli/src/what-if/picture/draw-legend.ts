@@ -1,7 +1,7 @@
 import type { PopulationBody, SimulatedServiceBody, SimulatedSiteBody } from '@windrose/api'
 import { WEIGHT_HEADINGS } from '@windrose/messages'
 import { formatAlignedPercent, formatLargeNumber } from '@windrose/text'
-import { formatSite, shareAt } from '../print-shares.ts'
+import { formatShareAt, formatSiteLabel } from '../format-shares.ts'
 import { escapeXml } from './captions.ts'
 import { MAP_WIDTH } from './draw-countries.ts'
 import type { SiteFills } from './site-fills.ts'
@@ -63,9 +63,9 @@ function drawBar(label: string, of: string, { shares, fills }: Bar, y: number): 
   let x = BAR_LEFT
   const parts = shares.map(({ site, share }) => {
     const width = share * BAR_WIDTH
-    const title = escapeXml(`${label.trim()}: ${formatSite(site)} ${formatAlignedPercent(share)}`)
+    const title = escapeXml(`${label.trim()}: ${formatSiteLabel(site)} ${formatAlignedPercent(share)}`)
     const rect = `<rect class="part" x="${x.toFixed(2)}" y="${y}" width="${width.toFixed(2)}" height="${BAR_HEIGHT}" fill="${fills.fill(site)}"><title>${title}</title></rect>`
-    const words = `${formatSite(site)} ${formatAlignedPercent(share)}`
+    const words = `${formatSiteLabel(site)} ${formatAlignedPercent(share)}`
     const fits = words.length * CHARACTER_WIDTH + 8 < width
     const text = `<text x="${(x + 6).toFixed(1)}" y="${y + 12}" class="on-bar" style="${fills.wordsOn(site)}">${escapeXml(words)}</text>`
     x += width
@@ -92,7 +92,7 @@ function drawSiteTable(
   fills: SiteFills,
 ): Drawn {
   const all = populations.flatMap(({ population: { before, after } }) => [...before, ...after])
-  const sites = order.filter((site) => all.some((one) => one.site === site))
+  const sites = order.filter((site) => all.some((siteShare) => siteShare.site === site))
   const columns = Math.ceil(sites.length / COLUMN_ROWS)
   const rows = Math.ceil(sites.length / columns)
   const shown = columns > 1 ? populations.slice(0, 1) : populations
@@ -101,13 +101,13 @@ function drawSiteTable(
     const left = Math.floor(i / rows) * width
     const y = (i % rows) * ROW_STEP
     const texts = shown.map(({ name, population }, kind) => {
-      const before = shareAt(population.before, site)
-      const after = shareAt(population.after, site)
+      const before = formatShareAt(population.before, site)
+      const after = formatShareAt(population.after, site)
       const text = isChange ? `${name} ${before} → ${after}` : `${name} ${before}`
       return `<text x="${left + 130 + kind * 210}" y="${y + 11}" class="small">${escapeXml(text)}</text>`
     })
     const swatch = `<rect class="part" x="${left}" y="${y}" width="22" height="13" rx="2" fill="${fills.fill(site)}"/>`
-    const name = `<text x="${left + 30}" y="${y + 11}" class="small strong">${escapeXml(formatSite(site))}</text>`
+    const name = `<text x="${left + 30}" y="${y + 11}" class="small strong">${escapeXml(formatSiteLabel(site))}</text>`
     return swatch + name + texts.join('')
   })
   return { svg: cells.join(''), height: rows * ROW_STEP }

@@ -1,6 +1,6 @@
 import type { SimulatedServiceBody, SimulatedSiteBody } from '@windrose/api'
 import { equalEarth } from '@windrose/geo'
-import { drawCountries, MAP_WIDTH, type Moment } from './draw-countries.ts'
+import { drawCountries, MAP_WIDTH, type MapMoment } from './draw-countries.ts'
 import { drawSites } from './draw-sites.ts'
 import type { SiteFills } from './site-fills.ts'
 
@@ -16,7 +16,7 @@ export const MAP_HEIGHT: number = Math.ceil(TOP + equalEarth(SOUTH, 0, MAP_WIDTH
 export function drawMap(
   sites: readonly SimulatedSiteBody[],
   service: SimulatedServiceBody,
-  moment: Moment,
+  moment: MapMoment,
   fills: SiteFills,
 ): string {
   const parts = [

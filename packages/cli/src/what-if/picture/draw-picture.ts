@@ -1,7 +1,7 @@
 import type { SimulatedServiceBody, SimulationBody } from '@windrose/api'
 import { WEIGHT_NOTES } from '@windrose/messages'
-import { databaseLine, escapeXml, titleOf, withLinks } from './captions.ts'
-import { MAP_WIDTH, type Moment, shapeDefinitions } from './draw-countries.ts'
+import { databaseLine, escapeXml, pictureTitle, withLinks } from './captions.ts'
+import { MAP_WIDTH, type MapMoment, shapeDefinitions } from './draw-countries.ts'
 import { drawLegend } from './draw-legend.ts'
 import { drawMap, MAP_HEIGHT } from './draw-map.ts'
 import { PICTURE_STYLE } from './picture-style.ts'
@@ -15,7 +15,7 @@ const MAP_STEP: number = MAP_HEIGHT + 34
 export function drawPicture(body: SimulationBody, service: SimulatedServiceBody): string {
   const isChange = body.changes.length > 0
   const fills = new SiteFills(body.sites.map(({ name }) => name))
-  const moments: readonly Moment[] = isChange ? ['before', 'after'] : ['only']
+  const moments: readonly MapMoment[] = isChange ? ['before', 'after'] : ['only']
   const maps = moments.map((moment, i) => {
     const when = `<text x="0" y="16" class="when">${WHEN[moment]}</text>`
     const map = `<g transform="translate(0 20)">${drawMap(body.sites, service, moment, fills)}</g>`
@@ -27,7 +27,7 @@ export function drawPicture(body: SimulationBody, service: SimulatedServiceBody)
   const lines = [WEIGHT_NOTES[service.weighted.by], ...wrapLines(databaseLine(body))]
   const height = foot + lines.length * LINE_STEP
   const content = [
-    `<text x="0" y="20" class="title">${escapeXml(titleOf(body, service))}</text>`,
+    `<text x="0" y="20" class="title">${escapeXml(pictureTitle(body, service))}</text>`,
     `<text x="0" y="42" class="small faint">${escapeXml(EXPLANATION)}</text>`,
     ...maps,
     `<g transform="translate(0 ${legendTop})">${legend.svg}</g>`,
@@ -35,8 +35,8 @@ export function drawPicture(body: SimulationBody, service: SimulatedServiceBody)
   ]
   const width = MAP_WIDTH + 2 * MARGIN
   const whole = height + MARGIN
-  return `<svg xmlns="http://www.w3.org/2000/svg" class="windrose" viewBox="0 0 ${width} ${whole}" width="${width}" height="${whole}" role="img" aria-label="${escapeXml(titleOf(body, service))}">
-<title>${escapeXml(titleOf(body, service))}</title>
+  return `<svg xmlns="http://www.w3.org/2000/svg" class="windrose" viewBox="0 0 ${width} ${whole}" width="${width}" height="${whole}" role="img" aria-label="${escapeXml(pictureTitle(body, service))}">
+<title>${escapeXml(pictureTitle(body, service))}</title>
 <style>${PICTURE_STYLE}</style>
 <defs>${shapeDefinitions()}${fills.definitions()}</defs>
 <rect class="ground" width="100%" height="100%"/>
@@ -53,7 +53,7 @@ function wrapLines(text: string): string[] {
 }
 
 /** The caption of the map of each moment. */
-export const WHEN: Readonly<Record<Moment, string>> = {
+export const WHEN: Readonly<Record<MapMoment, string>> = {
   before: 'Now',
   after: 'After (faded: no change)',
   only: '',

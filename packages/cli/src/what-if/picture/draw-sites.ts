@@ -3,14 +3,14 @@ import { equalEarth } from '@windrose/geo'
 import { WEIGHT_WORDS } from '@windrose/messages'
 import { formatAlignedPercent } from '@windrose/text'
 import { escapeXml } from './captions.ts'
-import { MAP_WIDTH, type Moment } from './draw-countries.ts'
+import { MAP_WIDTH, type MapMoment } from './draw-countries.ts'
 import type { SiteFills } from './site-fills.ts'
 
 /** Draws the sites of a service as dots with their names. A site without clients is a hollow dot. */
 export function drawSites(
   sites: readonly SimulatedSiteBody[],
   service: SimulatedServiceBody,
-  moment: Moment,
+  moment: MapMoment,
   fills: SiteFills,
 ): string {
   const placed = sites.flatMap(({ name, latitude, longitude }): PlacedLabel[] => {

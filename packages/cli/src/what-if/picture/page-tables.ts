@@ -1,7 +1,7 @@
 import type { FamiliesBody, MoveBody, SimulatedServiceBody, SimulationBody } from '@windrose/api'
 import { WEIGHT_HEADINGS } from '@windrose/messages'
 import { formatAlignedPercent, formatLargeNumber } from '@windrose/text'
-import { formatRate, formatSite } from '../print-shares.ts'
+import { formatRate, formatSiteLabel } from '../format-shares.ts'
 import { escapeXml } from './captions.ts'
 import { countryName } from './draw-countries.ts'
 
@@ -26,13 +26,15 @@ export function movesTable({ weighted, ipv4, ipv6, queries }: SimulatedServiceBo
 
 /** Shares and capacities of sites that have a capacity. */
 export function capacityTable({ weighted: { by, capacity } }: SimulatedServiceBody): string {
-  const rows = capacity.map((one) => [
-    one.site,
-    formatLargeNumber(one.capacity),
-    one.capacityShare === null ? '?' : formatAlignedPercent(one.capacityShare),
-    one.over === true ? mark(formatAlignedPercent(one.after)) : formatAlignedPercent(one.after),
-    one.holdsBefore === null ? '' : formatRate(one.holdsBefore),
-    one.holdsAfter === null ? '' : formatRate(one.holdsAfter),
+  const rows = capacity.map((siteCapacity) => [
+    siteCapacity.site,
+    formatLargeNumber(siteCapacity.capacity),
+    siteCapacity.capacityShare === null ? '?' : formatAlignedPercent(siteCapacity.capacityShare),
+    siteCapacity.over === true
+      ? mark(formatAlignedPercent(siteCapacity.after))
+      : formatAlignedPercent(siteCapacity.after),
+    siteCapacity.holdsBefore === null ? '' : formatRate(siteCapacity.holdsBefore),
+    siteCapacity.holdsAfter === null ? '' : formatRate(siteCapacity.holdsAfter),
   ])
   const headings = [
     '',
@@ -106,7 +108,7 @@ export function demandSection({ demand }: SimulationBody): string {
 }
 
 function formatMove({ from, to }: MoveBody): string {
-  return `${formatSite(from)} → ${formatSite(to)}`
+  return `${formatSiteLabel(from)} → ${formatSiteLabel(to)}`
 }
 
 /** A cell that is marked as too high. */

@@ -1,8 +1,8 @@
 import type { SimulatedServiceBody, SimulationBody } from '@windrose/api'
 import { WEIGHT_NOTES, WEIGHT_WORDS } from '@windrose/messages'
 import { formatAlignedPercent } from '@windrose/text'
-import { databaseLine, escapeXml, titleOf, withLinks } from './captions.ts'
-import { MAP_WIDTH, type Moment, shapeDefinitions } from './draw-countries.ts'
+import { databaseLine, escapeXml, pictureTitle, withLinks } from './captions.ts'
+import { MAP_WIDTH, type MapMoment, shapeDefinitions } from './draw-countries.ts'
 import { drawLegend } from './draw-legend.ts'
 import { drawMap, MAP_HEIGHT } from './draw-map.ts'
 import { EXPLANATION, WHEN } from './draw-picture.ts'
@@ -46,7 +46,7 @@ function serviceSection(body: SimulationBody, service: SimulatedServiceBody, ind
     body.sites.map(({ name }) => name),
     `s${index}-`,
   )
-  const moments: readonly Moment[] = isChange ? ['before', 'after'] : ['only']
+  const moments: readonly MapMoment[] = isChange ? ['before', 'after'] : ['only']
   const maps = moments.map((moment) => {
     const drawing = svg(drawMap(body.sites, service, moment, fills), MAP_HEIGHT)
     const caption = moment === 'only' ? '' : `<figcaption>${WHEN[moment]}</figcaption>`
@@ -57,7 +57,7 @@ function serviceSection(body: SimulationBody, service: SimulatedServiceBody, ind
     ? `<p><b>${formatAlignedPercent(service.weighted.moved)}</b> of ${WEIGHT_WORDS[service.weighted.by]}, <b>${formatAlignedPercent(service.ipv4.moved)}</b> of the /24s and <b>${formatAlignedPercent(service.ipv6.moved)}</b> of the /48s move.</p>`
     : ''
   return [
-    `<section><h2>${escapeXml(titleOf(body, service))}</h2>${moved}`,
+    `<section><h2>${escapeXml(pictureTitle(body, service))}</h2>${moved}`,
     hiddenDefinitions(fills.definitions()),
     `<div class="maps">${maps.join('')}</div>`,
     `<p class="faint">${escapeXml(EXPLANATION)} Hover over a country for its numbers. ${WEIGHT_NOTES[service.weighted.by]}</p>`,

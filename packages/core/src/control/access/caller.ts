@@ -7,7 +7,7 @@ import { readProxyUser, type SentHeaders } from './proxy-user.ts'
 import { readSessionCookie } from './session-cookie.ts'
 
 /** The part of a request that identifies the caller. */
-export interface Shown extends SentHeaders {
+export interface RequestCredentials extends SentHeaders {
   /** The address of the client. */
   readonly remote: string
 }
@@ -20,7 +20,7 @@ export interface Identity {
 
 /** Authenticates the caller by a token, by the user name that a proxy sends, or by the session cookie of a browser. */
 export function identify(
-  shown: Shown,
+  shown: RequestCredentials,
   {
     grants,
     proxy,
@@ -34,7 +34,7 @@ export function identify(
     const grant = grants.ofToken(token, now())
     return { callers: grant === undefined ? [] : [{ ...grant, by: 'token' }] }
   }
-  const user = proxy !== undefined && isAmong(remote, proxy.addresses) ? readProxyUser(shown, proxy) : undefined
+  const user = proxy !== undefined && isRemoteAmong(remote, proxy.addresses) ? readProxyUser(shown, proxy) : undefined
   if (user !== undefined && user.grants.length > 0)
     return { callers: user.grants.map((grant) => ({ ...grant, by: 'proxy' })) }
   const session = readSessionCookie(headers)
@@ -48,7 +48,7 @@ export function administersFleet(caller: Grant | undefined): boolean {
 }
 
 /** Whether the address of a socket is in one of the prefixes. */
-export function isAmong(remote: string, prefixes: readonly Prefix[]): boolean {
+export function isRemoteAmong(remote: string, prefixes: readonly Prefix[]): boolean {
   const address = readAddress(remote.replace(/^::ffff:(?=\d+\.)/, ''))
   return address !== undefined && prefixes.some((prefix) => containsAddress(prefix, address))
 }

@@ -145,10 +145,10 @@ test('a token and its sessions end when it expires', async () => {
 test('a session that was signed out stays ended after a restart, and others of its token go on', async () => {
   const a = await open()
   const now = a.server.host.clock.wallMs()
-  const [one, two] = [1, 2].map(() => a.grants.openSession(a.grants.ofToken('bob', now)!, now))
-  a.grants.closeSession(one!, now)
+  const [first, second] = [1, 2].map(() => a.grants.openSession(a.grants.ofToken('bob', now)!, now))
+  a.grants.closeSession(first!, now)
   await a.restart()
-  expect([one, two].map((session) => a.grants.ofSession(session!, now)?.name)).toEqual([undefined, 'bob'])
+  expect([first, second].map((session) => a.grants.ofSession(session!, now)?.name)).toEqual([undefined, 'bob'])
 })
 
 test('no session comes back after more sign-outs than are remembered', async () => {

@@ -4,7 +4,7 @@ import type { Server } from '../../server.ts'
 import { createGrants, type Grants } from './grants.ts'
 import { revokeRemoved, type TokenMemory } from './revocations.ts'
 import { type SavedSignOuts, SignOuts } from './sign-outs.ts'
-import { hashesIn, NO_TOKENS, readTokenFile, type TokenFile, watchTokenFile } from './token-file.ts'
+import { hashesIn, NO_TOKEN_FILE, readTokenFile, type TokenFile, watchTokenFile } from './token-file.ts'
 
 /** The content of `access.json` in the state directory. */
 interface SavedAccess {
@@ -23,7 +23,7 @@ export function followGrants(own: () => string, server: Server): Grants {
   const signOuts = new SignOuts(saved.signOuts, save)
   const readAgain = watchTokenFile(host)
   let memory = saved.tokens
-  let current = NO_TOKENS
+  let current = NO_TOKEN_FILE
   let saving = Promise.resolve()
   let isSaveDue = false
   let isPolling = false
@@ -49,7 +49,7 @@ export function followGrants(own: () => string, server: Server): Grants {
 
   async function poll(): Promise<void> {
     const file = configuredFile()
-    if (file === undefined) return adopt(file, NO_TOKENS)
+    if (file === undefined) return adopt(file, NO_TOKEN_FILE)
     if (isPolling) return
     isPolling = true
     const read = await readAgain(file, current).finally(() => {

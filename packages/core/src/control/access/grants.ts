@@ -41,7 +41,7 @@ export function createGrants(
     const [end = '', signature = ''] = session.split('.')
     const given = Buffer.from(signature, 'base64url')
     if (given.length !== 32 || !(Number(end) > nowMs)) return undefined
-    const token = all(nowMs).find((one) => timingSafeEqual(sign(one, end), given))
+    const token = all(nowMs).find((candidate) => timingSafeEqual(sign(candidate, end), given))
     return token === undefined || signOuts.has(token.sha256, Number(end)) ? undefined : token
   }
   let lastEnd = 0

@@ -1,21 +1,21 @@
-import type { Route } from '@windrose/api'
+import type { RouteSpec } from '@windrose/api'
 import type { ControlConfiguration, Grant } from '@windrose/config'
 import { readAddress } from '@windrose/ip'
 import type { Role } from '@windrose/system'
 import { ApiError } from '../../api-error.ts'
 import type { Caller } from '../../routes.ts'
-import { identify, isAmong, type Shown } from './caller.ts'
+import { identify, isRemoteAmong, type RequestCredentials } from './caller.ts'
 import type { Grants } from './grants.ts'
 import { isLimited } from './token-limits.ts'
 
 /** The part of a request that decides whether it is allowed. */
-interface GuardedRequest extends Shown {
+interface GuardedRequest extends RequestCredentials {
   readonly method: string
   /** The role that the request needs; undefined: none. */
   readonly needs: Role | undefined
   /** For a push: the name of its check. */
   readonly check?: string | undefined
-  readonly touches: Route['touches']
+  readonly touches: RouteSpec['touches']
   /** The team in the path. */
   readonly team?: string | undefined
 }
@@ -77,7 +77,7 @@ export function guard(request: GuardedRequest, rules: GuardRules): Caller | unde
   if (caller.by === 'session' && !SAFE_METHODS.has(method) && origin === undefined) {
     throw new ApiError(403, 'Origin header missing: a session can change something only from the dashboard')
   }
-  const admitted = firstOf(callers.filter((one) => findRefusal(one, request, needs) === undefined))
+  const admitted = firstOf(callers.filter((caller) => findRefusal(caller, request, needs) === undefined))
   if (admitted !== undefined) return admitted
   throw new ApiError(403, findRefusal(caller, request, needs)!)
 }
@@ -89,8 +89,8 @@ function firstOf([first, ...others]: readonly Caller[]): Caller | undefined {
 /** A role for the whole fleet allows the most, except on a team's own routes. The session shows the highest role. */
 function inOrderOfTrial(callers: readonly Caller[], { team, needs }: GuardedRequest): readonly Caller[] {
   const isByRank = team !== undefined || needs === undefined
-  const scoreOf = (one: Caller): number =>
-    RANKS[one.role] + (one.team !== undefined ? 0 : isByRank ? 0.5 : RANKS.administer)
+  const scoreOf = (caller: Caller): number =>
+    RANKS[caller.role] + (caller.team !== undefined ? 0 : isByRank ? 0.5 : RANKS.administer)
   return callers.toSorted((a, b) => scoreOf(b) - scoreOf(a))
 }
 
@@ -115,12 +115,16 @@ function findRefusal(grant: Grant, { method, check, touches, team }: GuardedRequ
 }
 
 /** Whether reading needs no sign-in: only for the networks in `readers`. */
-export function isFreeToRead({ remote }: Pick<Shown, 'remote'>, { readers }: GuardRules): boolean {
-  return isAmong(remote, readers)
+export function isFreeToRead({ remote }: Pick<RequestCredentials, 'remote'>, { readers }: GuardRules): boolean {
+  return isRemoteAmong(remote, readers)
 }
 
 /** Whether the sender of a request to an open route may see what the role `read` sees. */
-export function mayRead(caller: Caller | undefined, shown: Pick<Shown, 'remote'>, rules: GuardRules): boolean {
+export function mayRead(
+  caller: Caller | undefined,
+  shown: Pick<RequestCredentials, 'remote'>,
+  rules: GuardRules,
+): boolean {
   return (caller !== undefined && mayUse(caller, 'read')) || isFreeToRead(shown, rules)
 }
 
@@ -150,11 +154,11 @@ const SAFE_METHODS: ReadonlySet<string> = new Set(['GET', 'HEAD', 'OPTIONS'])
 function isOwnHost(host: string, own: string): boolean {
   const [, inBrackets, plain] = /^(?:\[([^\]]+)\]|([^:[\]]+))(?::\d{1,5})?$/.exec(host) ?? []
   const name = (inBrackets ?? plain ?? '').toLowerCase()
-  return name === 'localhost' || name === own || isLoopback(name)
+  return name === 'localhost' || name === own || isLoopbackAddress(name)
 }
 
 /** 127.0.0.0/8 (RFC 1122 3.2.1.3) and ::1 (RFC 4291 2.5.3). */
-export function isLoopback(text: string): boolean {
+export function isLoopbackAddress(text: string): boolean {
   const address = readAddress(text)
   if (address === undefined) return false
   if (address.length === 4) return address[0] === 127

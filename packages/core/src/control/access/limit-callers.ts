@@ -16,7 +16,7 @@ export function limitCallers(http: FastifyInstance, connections: number): void {
     const quota = findRoute(request.method, request.routeOptions.url)?.quota
     // A supervisor has no token, and may share its address with a caller that has used up its limit.
     if (quota === 'none') return []
-    const who = whoAsks(request)
+    const who = callerKeyOf(request)
     const limits: Limit[] = [{ key: who, max: part(4), what: 'requests of one caller' }]
     if (quota === 'streams') {
       limits.push({ key: `streams of ${who}`, max: part(1), what: 'event streams of one caller' })
@@ -54,7 +54,7 @@ export function limitCallers(http: FastifyInstance, connections: number): void {
 }
 
 /** Whose part of a shared limit a request takes. */
-export function whoAsks({ caller, socket }: FastifyRequest): string {
+export function callerKeyOf({ caller, socket }: FastifyRequest): string {
   if (caller === undefined) return `address ${socket.remoteAddress}`
   return caller.team === undefined ? `name ${caller.name}` : `team ${caller.team}`
 }

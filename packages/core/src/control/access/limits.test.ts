@@ -23,7 +23,7 @@ beforeEach(async () => {
   await server.listen({ host: '127.0.0.1', port: 0 })
 })
 afterEach(async () => {
-  for (const one of opened) one.destroy()
+  for (const connection of opened) connection.destroy()
   await server.close()
   await parts.close()
 })
@@ -114,7 +114,9 @@ test('a body with more than 100,000 values is refused before it is parsed', asyn
 
 test('the count of values in a JSON text is never too low, and ignores what is in strings', async () => {
   const count = (value) =>
-    typeof value === 'object' && value !== null ? Object.values(value).reduce((sum, one) => sum + count(one), 1) : 1
+    typeof value === 'object' && value !== null
+      ? Object.values(value).reduce((sum, member) => sum + count(member), 1)
+      : 1
   await fc.assert(
     fc.property(fc.jsonValue(), (value) => {
       const found = countValues(Buffer.from(JSON.stringify(value)))

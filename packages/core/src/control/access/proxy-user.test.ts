@@ -85,7 +85,7 @@ test('any list of groups gives the grants of exactly those groups, or else the u
   )
   const property = fc.property(fc.array(group), fc.constantFrom(',', ', ', ' ,'), (names, comma) => {
     const sent = { headers: { 'x-user': 'bob' }, rawHeaders: ['Other', 'x-groups', 'X-Groups', names.join(comma)] }
-    const expected = PROXY.groups.filter(({ name }) => names.includes(name)).map((one) => ({ ...one, name: 'bob' }))
+    const expected = PROXY.groups.filter(({ name }) => names.includes(name)).map((group) => ({ ...group, name: 'bob' }))
     const { grants } = readProxyUser(sent, { ...PROXY, role: 'read' })!
     assert.deepEqual(grants, expected.length > 0 ? expected : [{ name: 'bob', role: 'read' }])
   })

@@ -9,7 +9,7 @@ export function readSessionCookie(headers: Headers): string | undefined {
   const prefix = `${nameFor(headers)}=`
   return cookie
     .split('; ')
-    .find((one) => one.startsWith(prefix))
+    .find((pair) => pair.startsWith(prefix))
     ?.slice(prefix.length)
 }
 

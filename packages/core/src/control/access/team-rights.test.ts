@@ -1,9 +1,9 @@
-import { ROUTES, type Route } from '@windrose/api'
+import { ROUTES, type RouteSpec } from '@windrose/api'
 import { openTeams, SHOP, type TeamsFixture } from '@windrose/server/testing/teams'
 import { findChallengeLimit } from '@windrose/sources/acme/change-challenges'
 import { findOrphans } from '@windrose/what-if'
 import { guard } from './guard.ts'
-import { whoAsks } from './limit-callers.ts'
+import { callerKeyOf } from './limit-callers.ts'
 
 const GRANTS = [
   { name: 'shop-ci', role: 'administer', team: 'shop' },
@@ -70,14 +70,16 @@ const requestsFor = (service: string, address: string, name: string, pushed: str
 })
 
 test("no route of the table lets a team's token change what is not the team's", async () => {
-  const ids = [await drain('own', 'web/fra'), await drain('shop-ci', 'shop/fra')].map((one) => one.json().override.id)
+  const ids = [await drain('own', 'web/fra'), await drain('shop-ci', 'shop/fra')].map(
+    (response) => response.json().override.id,
+  )
   await teams.send('own', 'PUT /services/web/pools/fra/sources/web', { endpoints: ['192.0.2.77'] })
   const foreign = requestsFor('web', '198.51.100.7', 'www.gslb.example.com', '198.51.100.9', ids[0])
   const own = requestsFor('shop', '198.51.100.7', 'shop.gslb.example.com', '198.51.100.8', ids[1])
   const isHandled = (key: string) => ['services', 'names'].includes(ROUTES[key].touches)
   expect(Object.keys(ROUTES).filter(isHandled).sort()).toEqual(Object.keys(foreign).sort())
   const harmless: string[] = []
-  for (const [key, { role, touches }] of Object.entries<Route>(ROUTES)) {
+  for (const [key, { role, touches }] of Object.entries<RouteSpec>(ROUTES)) {
     const [method, path] = key.replace('/api/v1', '').split(' ')
     const ask = async ([to, body]) => [key, await statusOf('shop-ci', `${method} ${to}`, body)]
     const of = (team: string) => [
@@ -225,7 +227,7 @@ test('the tokens of a team share one part of each limit', async () => {
   })
   expect(findChallengeLimit(server, 'shop-oncall (team shop)', 1)).toContain('2000 records')
   expect(findChallengeLimit(server, 'mail-ci (team mail)', 1)).toBeUndefined()
-  expect(whoAsks({ caller: GRANTS[0] })).toBe(whoAsks({ caller: GRANTS[1] }))
+  expect(callerKeyOf({ caller: GRANTS[0] })).toBe(callerKeyOf({ caller: GRANTS[1] }))
 })
 
 test('the expired drains of a team count for a day', async () => {

@@ -1,7 +1,7 @@
 import { formatTokens } from '@windrose/config'
 import { hashToken } from '@windrose/system'
 import { TestClock } from '../../../../system/src/testing/test-clock.ts'
-import { NO_TOKENS, watchTokenFile } from './token-file.ts'
+import { NO_TOKEN_FILE, watchTokenFile } from './token-file.ts'
 
 test('a token file is read while it is new or unreadable, also if its times stay the same, and then only after a change', async () => {
   const clock = new TestClock()
@@ -12,7 +12,7 @@ test('a token file is read while it is new or unreadable, also if its times stay
     clock,
     disk: { stat: async () => info, read: async () => (content instanceof Error ? Promise.reject(content) : content) },
   })
-  let last = NO_TOKENS
+  let last = NO_TOKEN_FILE
   const namesWith = async (next) => {
     content = next
     last = await watch('tokens.yaml', last)

@@ -19,11 +19,11 @@ export interface TokenFile {
 }
 
 /** The tokens of a server without a token file. */
-export const NO_TOKENS: TokenFile = { tokens: [], text: undefined }
+export const NO_TOKEN_FILE: TokenFile = { tokens: [], text: undefined }
 
 /** What a file allows at the start of a server. */
 export function readTokenFile(disk: Disk, file: string): TokenFile {
-  return parseTokenFile(disk.readRegularFile(file, FILE_OCTETS_MAX), file, NO_TOKENS)
+  return parseTokenFile(disk.readRegularFile(file, FILE_OCTETS_MAX), file, NO_TOKEN_FILE)
 }
 
 /**
@@ -62,7 +62,7 @@ function parseTokenFile(octets: Uint8Array | ReadProblem, file: string, last: To
   // An editor that writes in place, or a full disk, leaves an empty file.
   if ('problem' in octets || octets.length === 0) {
     const why = 'problem' in octets ? octets.problem : 'it is empty'
-    return { ...NO_TOKENS, problem: `cannot use the tokens in ${file}: ${why}; this server refuses all of them` }
+    return { ...NO_TOKEN_FILE, problem: `cannot use the tokens in ${file}: ${why}; this server refuses all of them` }
   }
   const text = decodeText(octets)
   if (text === last.text) return last

@@ -46,7 +46,8 @@ function findTeamExcess(
 ): string | undefined {
   if (team === undefined) return undefined
   const limited = `"${caller}" is limited to the team ${team}`
-  if (!configuration.teams?.some((one) => one.name === team)) return `${limited}, which the configuration does not have`
+  if (!configuration.teams?.some((candidate) => candidate.name === team))
+    return `${limited}, which the configuration does not have`
   if (name !== undefined && teamOfName(configuration.teams, name)?.name !== team)
     return `${limited}, which is not granted the name ${formatName(name)}`
   if (whose !== undefined) return whose === team ? undefined : `${limited}; this needs the team ${whose}`

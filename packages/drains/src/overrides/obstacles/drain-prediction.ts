@@ -52,12 +52,16 @@ export class DrainPrediction {
     this.#how = how
     this.#applied = new Set(fleet.overrides.inForce.map(({ id }) => id))
     this.#healthy = [target, ...alsoDrained]
-      .flatMap((one) => this.#match(one))
+      .flatMap((drained) => this.#match(drained))
       .filter(({ index }) => isHealthy(healthOf(copied, index)))
     const failing = new Set(fleet.verdicts.unreliable.pools.map(({ members }) => poolOfId(members[0]!.id)))
-    this.#serving = this.#healthy.filter((one) => !isInReserve(fleet, one) && !failsByItself(fleet, one, failing))
+    this.#serving = this.#healthy.filter(
+      (endpoint) => !isInReserve(fleet, endpoint) && !failsByItself(fleet, endpoint, failing),
+    )
     const own = new Set(this.#serving.map(({ id }) => poolOfId(id)))
-    this.sharedOverloads = fleet.verdicts.unreliable.overloads.filter(({ pools }) => pools.some((one) => own.has(one)))
+    this.sharedOverloads = fleet.verdicts.unreliable.overloads.filter(({ pools }) =>
+      pools.some((pool) => own.has(pool)),
+    )
   }
 
   get loss(): LossPrediction {
@@ -84,7 +88,7 @@ export class DrainPrediction {
     if (possibleOverload === undefined) return overloads
     const growing = loads.filter(({ before, after }) => before !== null && after !== null && after > before)
     const capacities = new Map(this.#configuration.sites.map(({ name, capacity }) => [name, capacity?.value]))
-    return findFull(growing.map((one) => ({ ...one, limit: capacities.get(one.site) ?? Number.POSITIVE_INFINITY })))
+    return findFull(growing.map((load) => ({ ...load, limit: capacities.get(load.site) ?? Number.POSITIVE_INFINITY })))
   }
 
   #exceedCapacity(overrides: readonly Override[]): Pick<LossPrediction, 'overloads' | 'possibleOverload'> {
@@ -118,8 +122,8 @@ function isInReserve(
   if (weight === 0) return true
   if (!standby) return false
   const { service, site } = configuration.endpoints[index]!
-  const isRegular = (one: Endpoint): boolean =>
-    !one.standby && one.weight > 0 && takesLoad(healthOf(table.health, one.index))
+  const isRegular = (endpoint: Endpoint): boolean =>
+    !endpoint.standby && endpoint.weight > 0 && takesLoad(healthOf(table.health, endpoint.index))
   return configuration.services[service]!.pools.some((pool) => pool.site === site && pool.endpoints.some(isRegular))
 }
 
@@ -137,7 +141,8 @@ function failsByItself(
   if (isShedding(healthOf(endpointIndex.table.health, endpoint.index)))
     return unreliable.pools.some(({ members, isFailing }) => isFailing && members.includes(endpoint))
   return (
-    overload === undefined || (overload.taker !== own && !overload.pools.some((one) => one !== own && failing.has(one)))
+    overload === undefined ||
+    (overload.taker !== own && !overload.pools.some((pool) => pool !== own && failing.has(pool)))
   )
 }
 

@@ -26,7 +26,7 @@ export interface DrainedTarget {
 /**
  * Reads the endpoints and services of a drain's target. Pipelines ask every second, so it reads only the services that the target concerns.
  */
-export function readTarget(fleet: Fleet, target: OverrideTarget): DrainedTarget {
+export function readDrainedTarget(fleet: Fleet, target: OverrideTarget): DrainedTarget {
   const { endpointIndex: index, verdicts } = fleet
   const scopes = SCOPES.getOrInsertComputed(index, () => new WeakMap())
   const scope = scopes.getOrInsertComputed(target, () => findScope(index, target))
@@ -63,7 +63,7 @@ function findScope({ configuration }: EndpointIndex, target: OverrideTarget): Sc
   const nearby = new Set<number>()
   const nearbyOf = new Map(concerned.values().map((service): [number, number[]] => [service, []]))
   for (const { endpoint, servedBy } of configuration.endpoints) {
-    for (const service of servedBy.filter((one) => concerned.has(one))) {
+    for (const service of servedBy.filter((candidate) => concerned.has(candidate))) {
       nearby.add(endpoint.index)
       nearbyOf.get(service)!.push(endpoint.index)
     }
@@ -80,11 +80,11 @@ export function endpointsIn({ index }: DrainedTarget, rows: Iterable<number>): r
 }
 
 /** The record of an endpoint near a drained target. */
-export function recordOf({ records }: DrainedTarget, { index }: Endpoint): EndpointRecord {
+export function recordInTarget({ records }: DrainedTarget, { index }: Endpoint): EndpointRecord {
   return records.get(index)!
 }
 
 /** The endpoints of the target, by `service/site`. */
 export function poolsIn(target: DrainedTarget): ReadonlyMap<string, readonly Endpoint[]> {
-  return Map.groupBy(endpointsIn(target, target.rows), (one) => recordOf(target, one).pool.name)
+  return Map.groupBy(endpointsIn(target, target.rows), (endpoint) => recordInTarget(target, endpoint).pool.name)
 }

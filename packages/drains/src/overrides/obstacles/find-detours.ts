@@ -1,5 +1,5 @@
 import type { DetourBody } from '@windrose/api'
-import { classesOf, listDependants } from '@windrose/guarantees'
+import { clientClassesOf, listDependants } from '@windrose/guarantees'
 import {
   type ClientClass,
   decide,
@@ -23,13 +23,13 @@ type Kind = DetourBody['kind']
 export function findDetours(target: DrainedTarget, before: HealthTable, after: HealthTable): readonly DetourBody[] {
   return target.services.flatMap((service) => {
     const found = new Map<string, DetourBody>()
-    for (const { clients, families } of listDependants(service, classesOf(service, target.index.maps))) {
+    for (const { clients, families } of listDependants(service, clientClassesOf(service, target.index.maps))) {
       for (const family of families) {
         for (const client of clients) {
           const fates = listFates(target, service, family, client, after)
           const earlier = fates.length === 0 ? [] : listFates(target, service, family, client, before)
           for (const { kind, site } of fates) {
-            if (kind !== 'stays' && earlier.some((one) => one.kind === kind)) continue
+            if (kind !== 'stays' && earlier.some((detour) => detour.kind === kind)) continue
             const { sites = [] } = found.get(`${family} ${kind}`) ?? {}
             const all = site === undefined || sites.includes(site) ? sites : [...sites, site]
             found.set(`${family} ${kind}`, { service: service.name, family, kind, sites: all })

@@ -1,14 +1,14 @@
-import { printOverride } from '@windrose/core'
+import { toOverrideBody } from '@windrose/core'
 import { describeOverload, type Fleet } from '@windrose/fleet'
 import { formatOverload, formatPossibleOverload, formatUse, type UnservedClients } from '@windrose/guarantees'
-import { actionWords } from '@windrose/messages'
+import { formatAction } from '@windrose/messages'
 import type { Override } from '@windrose/overrides'
 import { formatList, type OverrideTarget } from '@windrose/text'
 import { DrainPrediction, type SiteLoads } from './drain-prediction.ts'
-import { type DrainedTarget, readTarget, tableUnder } from './drained-target.ts'
+import { type DrainedTarget, readDrainedTarget, tableUnder } from './drained-target.ts'
 import { findServing } from './find-serving.ts'
-import { findSharing, type Sharing } from './find-sharing.ts'
-import { type Deploying, findStaying, type Staying } from './find-staying.ts'
+import { findSharing, type SharedAddress } from './find-sharing.ts'
+import { type DeployContext, findStaying, type StayingClients } from './find-staying.ts'
 import { findTroubles } from './find-troubles.ts'
 
 /** A drain that is asked for, or is in force. */
@@ -17,7 +17,7 @@ export interface DrainQuestion {
   /** The overrides to assume. By default those in force on this server. */
   readonly overrides?: readonly Override[]
   /** A deploy asks only for the clients that would be worse off than at the target. */
-  readonly deploy?: Deploying | undefined
+  readonly deploy?: DeployContext | undefined
   /** By default the present state is read. A caller that asks again after it has made the drain passes its first one. */
   readonly prediction?: DrainPrediction | undefined
   /** Saves reading the target a second time. */
@@ -36,9 +36,9 @@ interface Reasons {
   /** A service leads to such a one by a cname or alias. */
   readonly following: Reason
   /** Under `overrides`, which must include the drain, clients still get the target, or no working address in its place. */
-  readonly staying: Staying
+  readonly staying: StayingClients
   /** Under `overrides`, which must include the drain, another site hands out an address of the target. */
-  readonly sharing: Sharing
+  readonly sharing: SharedAddress
   /** Clients get working endpoints of the target now. If it has failures, then nothing better is left for them. */
   readonly serving: Reason & { readonly service: string }
   /** Clients have no healthy address already, so a drain does not help them. */
@@ -73,7 +73,7 @@ export function findObstacles<Kind extends ObstacleKind>(
 ): readonly Obstacle<Kind>[] {
   const { target, overrides = fleet.overrides.inForce, deploy, loads = [] } = question
   let { prediction, drained } = question
-  const read = (): DrainedTarget => (drained ??= readTarget(fleet, target))
+  const read = (): DrainedTarget => (drained ??= readDrainedTarget(fleet, target))
   const predict = (): DrainPrediction => (prediction ??= new DrainPrediction(fleet, target))
   const finders: { readonly [One in ObstacleKind]: () => readonly Reasons[One][] } = {
     unserved: () => predict().loss.unserved.map(describeUnserved),
@@ -102,20 +102,21 @@ export function findObstacles<Kind extends ObstacleKind>(
     shared_overload: () =>
       describe(
         predict().sharedOverloads,
-        (one) => `${formatList(one.pools, 5)} share an overload: ${describeOverload(one)}`,
+        (overload) => `${formatList(overload.pools, 5)} share an overload: ${describeOverload(overload)}`,
       ),
     trouble_elsewhere: () => describe(target.kind === 'site' ? findTroubles(fleet, target.site) : [], String),
     other_override: () =>
       describe(
-        overrides.filter(({ action }) => action !== 'up').map(printOverride),
-        (one) => `${actionWords(one)} of ${one.target} is in force or planned (${one.author}: ${one.reason})`,
+        overrides.filter(({ action }) => action !== 'up').map(toOverrideBody),
+        (override) =>
+          `${formatAction(override)} of ${override.target} is in force or planned (${override.author}: ${override.reason})`,
       ),
   }
   return kinds.flatMap((kind) => finders[kind]().map((reason) => ({ ...reason, kind })))
 }
 
-function describe<T>(found: readonly T[], format: (one: T) => string): readonly Reason[] {
-  return found.map((one) => ({ message: format(one) }))
+function describe<T>(found: readonly T[], format: (finding: T) => string): readonly Reason[] {
+  return found.map((finding) => ({ message: format(finding) }))
 }
 
 function describeUnserved({ dependants: { service }, family, area }: UnservedClients): Reasons['unserved'] {

@@ -1,4 +1,4 @@
-import { FAMILIES, kindsAt } from '@windrose/guarantees'
+import { FAMILIES, representativesAt } from '@windrose/guarantees'
 import { decide, healthOf, isHealthy, type Service } from '@windrose/steering'
 import type { DrainedTarget } from './drained-target.ts'
 
@@ -11,9 +11,9 @@ export function findServing({ index, rows, services, nearbyOf }: DrainedTarget):
     const sites = new Set(working.map((row) => configuration.endpoints[row]!.site))
     // Each kind of client is asked as if the target were its nearest site, which saves a decision for every order of the sites.
     return [...sites]
-      .flatMap((site) => kindsAt(service, maps, site))
+      .flatMap((site) => representativesAt(service, maps, site))
       .flatMap((client) => FAMILIES.map((family) => decide(service, family, client, table.health, table.shares)))
-      .flatMap(({ variants }) => variants.flatMap((variant) => variant.endpoints.map((one) => one.index)))
+      .flatMap(({ variants }) => variants.flatMap((variant) => variant.endpoints.map((endpoint) => endpoint.index)))
       .filter(works)
   }
   const serving = services.flatMap((service) =>

@@ -1,5 +1,5 @@
 import type { Configuration } from '@windrose/config'
-import { FAMILIES, kindsAt } from '@windrose/guarantees'
+import { FAMILIES, representativesAt } from '@windrose/guarantees'
 import { decide, type HealthTable, type Service } from '@windrose/steering'
 import { formatFirst, formatList, type OverrideTarget } from '@windrose/text'
 import type { DrainedTarget } from './drained-target.ts'
@@ -7,7 +7,7 @@ import type { DrainedTarget } from './drained-target.ts'
 type ConfiguredEndpoint = Configuration['endpoints'][number]
 
 /** A service whose clients get an address of a drained target from another site. */
-export interface Sharing {
+export interface SharedAddress {
   readonly service: string
   readonly message: string
 }
@@ -16,10 +16,14 @@ export interface Sharing {
  * Finds the services that hand out an address of the target at another site, under a table that has the drain. Those clients would fail
  * when the machines are switched off. The drain of a site is about all services, and any other only about its own.
  */
-export function findSharing(target: OverrideTarget, drained: DrainedTarget, health: HealthTable): readonly Sharing[] {
+export function findSharing(
+  target: OverrideTarget,
+  drained: DrainedTarget,
+  health: HealthTable,
+): readonly SharedAddress[] {
   const { configuration, maps, table } = drained.index
   const isAnswered = (service: Service, { site, endpoint }: ConfiguredEndpoint): boolean =>
-    kindsAt(service, maps, site).some((client) =>
+    representativesAt(service, maps, site).some((client) =>
       FAMILIES.some((family) =>
         decide(service, family, client, health, table.shares).variants.some(({ endpoints }) =>
           endpoints.some((answered) => (answered.addressOf ?? answered).index === endpoint.index),

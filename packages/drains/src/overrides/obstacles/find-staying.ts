@@ -1,6 +1,12 @@
 import type { DrainBody } from '@windrose/api'
 import { teamsIn } from '@windrose/config'
-import { classesOf, type Dependants, kindsAt, kindsOf, listDependants } from '@windrose/guarantees'
+import {
+  clientClassesOf,
+  type Dependants,
+  listDependants,
+  representativeClasses,
+  representativesAt,
+} from '@windrose/guarantees'
 import { isDrainAfterFall, isOfPlatform, type Override, rankOverrides } from '@windrose/overrides'
 import type { EndpointHealth } from '@windrose/steering'
 import {
@@ -29,11 +35,11 @@ interface Situation extends DrainedTarget {
   readonly deployOf: Ranking
   readonly runningOf: Ranking
   readonly forcedUpOf: Ranking
-  readonly deploy: Deploying | undefined
+  readonly deploy: DeployContext | undefined
 }
 
 /** What is known of the other deploys, when a deploy asks for obstacles. */
-export interface Deploying {
+export interface DeployContext {
   /** Whether the command of another deploy has stopped. */
   readonly isAbandoned: (drain: Override) => boolean
 }
@@ -41,7 +47,7 @@ export interface Deploying {
 type Ranking = ReturnType<typeof rankOverrides>
 
 /** A service whose clients would still get a drained target. */
-export type Staying = DrainBody['staying'][number] & {
+export type StayingClients = DrainBody['staying'][number] & {
   /** Another deploy that has drained an endpoint that these clients might get. */
   readonly rival: Override | undefined
 }
@@ -56,8 +62,8 @@ export function findStaying(
   target: DrainedTarget,
   overrides: readonly Override[],
   timeMs: number,
-  deploy?: Deploying,
-): readonly Staying[] {
+  deploy?: DeployContext,
+): readonly StayingClients[] {
   const { index } = target
   const rank = (some: readonly Override[]): Ranking => rankOverrides(some, timeMs, teamsIn(index.configuration))
   const situation = {
@@ -66,17 +72,22 @@ export function findStaying(
     deploy,
     overrideOf: rank(overrides),
     platformsOf: rank(overrides.filter(isOfPlatform)),
-    runningOf: rank(overrides.filter((one) => one.deploy !== undefined && !deploy?.isAbandoned(one))),
+    runningOf: rank(overrides.filter((override) => override.deploy !== undefined && !deploy?.isAbandoned(override))),
     forcedUpOf: rank(overrides.filter(({ action }) => action === 'up')),
     deployOf: rank(overrides.filter(({ deploy }) => deploy !== undefined)),
   }
   return target.services.flatMap((service) => {
-    const groups = [...listDependants(service, classesOf(service, index.maps))].flatMap((dependants) => {
-      const family = dependants.families.find((one) => !isSpared(dependants, one, situation))
+    const groups = [...listDependants(service, clientClassesOf(service, index.maps))].flatMap((dependants) => {
+      const family = dependants.families.find((candidate) => !isSpared(dependants, candidate, situation))
       return family === undefined ? [] : explain(dependants, family, situation)
     })
     // An announced outage excuses a fence, but neither of these.
-    return groups.find((one) => one.defeatsPlatform) ?? groups.find((one) => one.rival !== undefined) ?? groups[0] ?? []
+    return (
+      groups.find((group) => group.defeatsPlatform) ??
+      groups.find((group) => group.rival !== undefined) ??
+      groups[0] ??
+      []
+    )
   })
 }
 
@@ -92,9 +103,9 @@ function isSpared(dependants: Dependants, family: Family, situation: Situation):
   const sites = pools.flatMap((reached) => (reached[family].some(isTarget) ? reached.pool.site : []))
   // If no vantage has IPv6, all IPv6 endpoints serve without a result.
   const isUnchecked = all.every(({ index }) => healthOf(checked, index).state === 'unknown')
-  const kinds = kindsOf(service, index.maps)
+  const kinds = representativeClasses(service, index.maps)
   const canLeave = sites
-    .flatMap((site) => kindsAt(service, index.maps, site).filter((_, i) => clients.includes(kinds[i]!)))
+    .flatMap((site) => representativesAt(service, index.maps, site).filter((_, i) => clients.includes(kinds[i]!)))
     .every((client) => {
       const works = ({ index: row }: Endpoint): boolean =>
         !isDrained(healthOf(health, row)) && (isUnchecked || healthOf(checked, row, client.view).state === 'up')
@@ -112,17 +123,17 @@ function isSpared(dependants: Dependants, family: Family, situation: Situation):
 function movesToWorse({ service, clients, pools }: Dependants, family: Family, situation: Situation): boolean {
   const { index, rows, health, checked, reliability } = situation
   const all = pools.flatMap((reached) => reached[family])
-  const serving = all.filter((one) => rows.has(one.index) && healthOf(health, one.index).state === 'up')
-  const worse = new Set(all.flatMap((one) => (reliability.isWorse(one, serving) ? one.index : [])))
+  const serving = all.filter((endpoint) => rows.has(endpoint.index) && healthOf(health, endpoint.index).state === 'up')
+  const worse = new Set(all.flatMap((endpoint) => (reliability.isWorse(endpoint, serving) ? endpoint.index : [])))
   if (worse.size === 0) return false
   const undrained = copyHealth(health)
-  for (const one of serving) changeRow(undrained, one.index, (cell) => cell, checked)
+  for (const endpoint of serving) changeRow(undrained, endpoint.index, (cell) => cell, checked)
   return clients.some((client) => {
     const answered = (table: HealthTable): readonly Endpoint[] =>
       decide(service, family, client, table, index.table.shares).variants.flatMap(({ endpoints }) => endpoints)
     const after = answered(health)
-    const isWorse = after.length > 0 && after.every((one) => worse.has(one.index))
-    return isWorse && answered(undrained).some((one) => rows.has(one.index))
+    const isWorse = after.length > 0 && after.every((endpoint) => worse.has(endpoint.index))
+    return isWorse && answered(undrained).some((endpoint) => rows.has(endpoint.index))
   })
 }
 
@@ -135,12 +146,14 @@ function hasNothingToLose(all: readonly Endpoint[], situation: Situation): boole
   if (others.some(({ id }) => runningOf(id) !== undefined)) return false
   // An operator knows better than the checks.
   if (all.some(({ id, index }) => rows.has(index) && forcedUpOf(id) !== undefined)) return false
-  const living = all.filter((one) => rows.has(one.index) && !isDead(cellOf(one)))
-  const halfWorks = (one: Endpoint): boolean => !cellOf(one).isForced && reliability.halfWorks(one, cellOf(one))
+  const living = all.filter((endpoint) => rows.has(endpoint.index) && !isDead(cellOf(endpoint)))
+  const halfWorks = (endpoint: Endpoint): boolean =>
+    !cellOf(endpoint).isForced && reliability.halfWorks(endpoint, cellOf(endpoint))
   // An endpoint that fails most probes is down for minutes. Beside a better target, it may as well have died.
-  const isEqual = (one: Endpoint): boolean =>
-    halfWorks(one) && (reliability.showsLife(one, cellOf(one)) || living.every((own) => reliability.failsMost(own)))
-  const inService = others.filter((one) => !isDrained(cellOf(one)))
+  const isEqual = (endpoint: Endpoint): boolean =>
+    halfWorks(endpoint) &&
+    (reliability.showsLife(endpoint, cellOf(endpoint)) || living.every((own) => reliability.failsMost(own)))
+  const inService = others.filter((endpoint) => !isDrained(cellOf(endpoint)))
   return living.length === 0 || (living.every(halfWorks) && inService.some(isEqual))
 }
 
@@ -149,7 +162,7 @@ function isDead(cell: EndpointHealth): boolean {
   return presentResult(cell) === Verdict.down ? !isDisputed(cell) : isNeverUp(cell)
 }
 
-function explain({ service, area, families, pools }: Dependants, family: Family, situation: Situation): Staying {
+function explain({ service, area, families, pools }: Dependants, family: Family, situation: Situation): StayingClients {
   const { rows, checked, overrideOf, platformsOf, deployOf, runningOf, reliability } = situation
   const endpoints = pools.flatMap((reached) => reached[family])
   const others = endpoints.filter(({ index }) => !rows.has(index))

@@ -1,4 +1,4 @@
-import { incidentText, statusHeadline } from '@windrose/messages'
+import { formatIncident, statusHeadline } from '@windrose/messages'
 import { openSickFleet } from '@windrose/server/testing/sick-fleet'
 import { offerDrains } from '../../../../dashboard/src/now/offer-drains.ts'
 import { markAvoided } from '../../../../dashboard/src/service/avoided-sites.ts'
@@ -64,7 +64,7 @@ test('a flapping site is called down only while it is, and no drain is offered o
   expect(status.drainObstacles).toEqual([
     { site: 'iad', service: 'web', kind: 'serving', message: 'it serves clients of web' },
   ])
-  expect(incidentText(status.incidents.find(({ site }) => site === 'iad'))).toMatch(/^site iad is flapping for web/)
+  expect(formatIncident(status.incidents.find(({ site }) => site === 'iad'))).toMatch(/^site iad is flapping for web/)
 })
 
 test('no drain is offered for either of two flapping sites that share the clients of a failed one', async () => {

@@ -15,7 +15,9 @@ export class Reliability {
     const fleet = this.#fleet
     this.#votes ??= new ScoreVotes(
       fleet.endpointIndex,
-      fleet.voters().map((one) => ({ ...one, details: () => fleet.details(one.key), unreliable: one.unreliable() })),
+      fleet
+        .voters()
+        .map((voter) => ({ ...voter, details: () => fleet.details(voter.key), unreliable: voter.unreliable() })),
       fleet.votes.global,
       'early',
     )
@@ -28,11 +30,11 @@ export class Reliability {
   }
 
   /** Whether an endpoint is unreliable, and one of the `others` is clearly better. */
-  isWorse(one: Endpoint, others: readonly Endpoint[]): boolean {
+  isWorse(endpoint: Endpoint, others: readonly Endpoint[]): boolean {
     const percentOf = ({ index }: Endpoint): number => this.votes.percentOf(index)
     const isBetter = (other: Endpoint): boolean =>
-      this.#isClean(other) || percentOf(other) + CLEAR_PERCENT < percentOf(one)
-    return this.isUnreliable(one) && others.some(isBetter)
+      this.#isClean(other) || percentOf(other) + CLEAR_PERCENT < percentOf(endpoint)
+    return this.isUnreliable(endpoint) && others.some(isBetter)
   }
 
   /** Whether most vantages have seen no probe fail lately. */
@@ -61,12 +63,12 @@ export class Reliability {
   percentOf(endpoints: readonly Endpoint[], health: HealthTable): number {
     const percents = endpoints
       .filter(({ index }) => isWorking(healthOf(health, index)))
-      .map((one) =>
-        this.#fleet.verdicts.records.find(one.id)?.scoreExcusedUntil !== undefined || this.#isClean(one)
+      .map((endpoint) =>
+        this.#fleet.verdicts.records.find(endpoint.id)?.scoreExcusedUntil !== undefined || this.#isClean(endpoint)
           ? 0
-          : this.votes.percentOf(one.index),
+          : this.votes.percentOf(endpoint.index),
       )
-    return percents.length === 0 ? 100 : Math.round(percents.reduce((sum, one) => sum + one) / percents.length)
+    return percents.length === 0 ? 100 : Math.round(percents.reduce((sum, percent) => sum + percent) / percents.length)
   }
 }
 

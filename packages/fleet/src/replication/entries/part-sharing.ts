@@ -26,7 +26,7 @@ export interface SharedPart<Body> {
 }
 
 /** What the owner of a part needs of `fleet.parts`. */
-export type Sharing = Pick<SharedParts, 'share' | 'onStep' | 'beforeBeat'>
+export type PartSharing = Pick<SharedParts, 'share' | 'onStep' | 'beforeBeat'>
 
 /**
  * The parts that servers share through the stores. A part needs a row in PARTS, and an owner that calls `share`. Agents only vote,

@@ -1,7 +1,7 @@
-import { listTargets } from '@windrose/health'
+import { createTargetList } from '@windrose/health'
 import { AGENT_PARTS } from '@windrose/store'
 import { TCP } from '../../testing/fleet.ts'
-import { printPublished, readPublished } from './published-checks.ts'
+import { readPublishedChecks, toPublishedChecks } from './published-checks.ts'
 
 function publish(count, place = {}) {
   const checks = [TCP, { ...TCP, name: 'other', port: 81 }]
@@ -12,8 +12,8 @@ function publish(count, place = {}) {
     check: checks[i & 1],
     ...place,
   }))
-  const list = listTargets(targets.map(({ id }) => id))
-  return { targets, list, text: JSON.stringify(printPublished(list, targets)) }
+  const list = createTargetList(targets.map(({ id }) => id))
+  return { targets, list, text: JSON.stringify(toPublishedChecks(list, targets)) }
 }
 
 test('each check is published once, and targets have its position', () => {
@@ -28,7 +28,7 @@ test('each check is published once, and targets have its position', () => {
 test('the targets of 65,000 endpoints with two checks fit into their part, and are read back whole', () => {
   const { targets, list, text } = publish(130_000)
   expect(text.length).toBeLessThan(AGENT_PARTS.checks.maxOctets)
-  const read = readPublished(JSON.parse(text))
+  const read = readPublishedChecks(JSON.parse(text))
   expect(read.list.hash).toBe(list.hash)
   expect(JSON.stringify(read.targets) === JSON.stringify(targets)).toBe(true)
 })
@@ -41,6 +41,6 @@ test('pools are left out only if the targets would not fit into their part with 
 
 test('the check of an application is read back, but has no type for a reader that takes no turns', () => {
   const target = { id: 'a', address: '192.0.2.1', family: 'ipv4', check: { ...TCP, application: 'shop' } }
-  const part = printPublished(listTargets(['a']), [target])
-  expect([part.checks[0].type, readPublished(part).targets]).toEqual([undefined, [target]])
+  const part = toPublishedChecks(createTargetList(['a']), [target])
+  expect([part.checks[0].type, readPublishedChecks(part).targets]).toEqual([undefined, [target]])
 })

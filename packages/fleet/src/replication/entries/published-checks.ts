@@ -1,9 +1,9 @@
-import { asksApplication, type Check, listTargets, type ProbeTarget, type TargetList } from '@windrose/health'
+import { asksApplication, type Check, createTargetList, type ProbeTarget, type TargetList } from '@windrose/health'
 import { AGENT_PARTS } from '@windrose/store'
 import { type ForeignFields, fieldsOf } from './fields-of.ts'
 
 /** The part `checks` of a server. Each check stands once, and targets have its position. */
-export function printPublished(list: TargetList, targets: readonly ProbeTarget[]): object {
+export function toPublishedChecks(list: TargetList, targets: readonly ProbeTarget[]): object {
   const positions = new Map<string, number>()
   const short = targets.map((target) => {
     const text = JSON.stringify(wrapCheck(target.check))
@@ -26,12 +26,15 @@ export function printPublished(list: TargetList, targets: readonly ProbeTarget[]
  * Reads the targets that a server has published. They are not validated, except that the list has only texts. Its hash is
  * computed here: otherwise a writer could change the order of another server's list.
  */
-export function readPublished(body: unknown): { readonly targets: readonly unknown[]; readonly list: TargetList } {
+export function readPublishedChecks(body: unknown): {
+  readonly targets: readonly unknown[]
+  readonly list: TargetList
+} {
   const { targets, checks } = fieldsOf(body)
   const listed: readonly unknown[] = Array.isArray(targets) ? targets : []
   const published = listed.map((target) => withCheck(fieldsOf(target), Array.isArray(checks) ? checks : []))
   const ids = published.map((target) => target['id']).filter((id) => typeof id === 'string')
-  return { targets: published, list: listTargets(ids) }
+  return { targets: published, list: createTargetList(ids) }
 }
 
 function withCheck(target: ForeignFields, checks: readonly unknown[]): ForeignFields {

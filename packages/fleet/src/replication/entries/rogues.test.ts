@@ -10,7 +10,7 @@ const SETTINGS = { sites: ['ams', 'ord'], capacity: 100, isReported: true }
 /** The path of every value inside a JSON value. */
 function waysIn(value: unknown, way: readonly string[] = []): readonly (readonly string[])[] {
   const inside = typeof value === 'object' && value !== null ? Object.entries(value) : []
-  return [way, ...inside.flatMap(([key, one]) => waysIn(one, [...way, key]))]
+  return [way, ...inside.flatMap(([key, member]) => waysIn(member, [...way, key]))]
 }
 
 function replaced(value: unknown, [key, ...way]: readonly string[], by: unknown): unknown {

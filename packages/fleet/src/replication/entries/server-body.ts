@@ -1,4 +1,4 @@
-import { type Behind, LIMITED_CHECKS_MAX, type LimitedCheck } from '@windrose/agent'
+import { type LateCheck, LIMITED_CHECKS_MAX, type LimitedCheck } from '@windrose/agent'
 import {
   COUNTED_MAX,
   type CountedProbes,
@@ -27,7 +27,7 @@ export interface BlindChecks {
 }
 
 /** A store whose ACL denies an agent a part that it writes. */
-export interface Denial {
+export interface StoreDenial {
   /** The URL without its password. */
   readonly store: string
   /** The agent's user there. */
@@ -58,7 +58,7 @@ export interface ServerBody {
   /** Only of agents: due probes that were skipped in the last hour. */
   readonly skipped?: number | undefined
   /** Only of agents, and absent if no store denies it anything. */
-  readonly denied?: readonly Denial[] | undefined
+  readonly denied?: readonly StoreDenial[] | undefined
   /** Only of agents: certificates whose renewal is overdue, with the end that each states. */
   readonly expiring?:
     | readonly { readonly subject: string; readonly title: string; readonly endsAt: number }[]
@@ -69,7 +69,7 @@ export interface ServerBody {
   readonly blind?: BlindChecks | undefined
   readonly limited?: readonly LimitedCheck[] | undefined
   /** The check whose probes are furthest behind; absent if all are on time. */
-  readonly behind?: Behind | undefined
+  readonly behind?: LateCheck | undefined
   /** For how many milliseconds it has run without a pause or a cut. */
   readonly steady?: number
   readonly revision: string

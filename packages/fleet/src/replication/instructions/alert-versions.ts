@@ -1,5 +1,5 @@
 import type { AlertEnd, Override } from '@windrose/overrides'
-import { type Clearing, foldCleared, type GrowingSet, isExpired, tidySet } from '@windrose/store'
+import { type Clearing, foldCleared, isExpired, type TwoPhaseSet, tidySet } from '@windrose/store'
 import { findOverflow } from '@windrose/system'
 import { formatOverrideTarget } from '@windrose/text'
 
@@ -19,7 +19,7 @@ export function isAlertDrain({ id }: Override): boolean {
 }
 
 /** The drains that alerts have made, by author and target: each list has the versions of one drain. */
-export function groupAlertDrains({ made }: GrowingSet<Override>): readonly (readonly Override[])[] {
+export function groupAlertDrains({ made }: TwoPhaseSet<Override>): readonly (readonly Override[])[] {
   const groups = new Map<string, Override[]>()
   for (const drain of made.values()) {
     if (!isAlertDrain(drain)) continue
@@ -48,7 +48,7 @@ export function alertOctets(drain: Override): number {
  * Like `tidySet`, and forgets the drains of alerts sooner: a caller can make and end them without end, and the drains of all others
  * have to fit into the same part.
  */
-export function tidyOverrides(set: GrowingSet<Override>, timeMs: number): GrowingSet<Override> {
+export function tidyOverrides(set: TwoPhaseSet<Override>, timeMs: number): TwoPhaseSet<Override> {
   const known = tidySet(foldCleared(set, timeMs), timeMs)
   const groups = groupAlertDrains(known)
   if (groups.length === 0) return known
@@ -83,17 +83,17 @@ export function tidyOverrides(set: GrowingSet<Override>, timeMs: number): Growin
 }
 
 /** Keeps the last end of each alert until it expires, and of very many the latest ones. */
-export function tidyAlertEnds(set: GrowingSet<AlertEnd>, timeMs: number): GrowingSet<AlertEnd> {
+export function tidyAlertEnds(set: TwoPhaseSet<AlertEnd>, timeMs: number): TwoPhaseSet<AlertEnd> {
   const keys = new Set<string>()
   const latest = set.made
     .values()
-    .filter((one) => !isExpired(one, timeMs))
+    .filter((end) => !isExpired(end, timeMs))
     .toArray()
     .sort((a, b) => b.end - a.end || (a.id < b.id ? -1 : 1))
     .filter(({ key }) => !keys.has(key) && keys.add(key))
   const overflow = findOverflow(latest, ALERT_ENDS_MAX, ({ author }) => author)
-  const kept = latest.filter((one) => !overflow.has(one))
-  return kept.length === set.made.size ? set : { ...set, made: new Map(kept.map((one) => [one.id, one])) }
+  const kept = latest.filter((end) => !overflow.has(end))
+  return kept.length === set.made.size ? set : { ...set, made: new Map(kept.map((end) => [end.id, end])) }
 }
 
 /** The most ends of alerts that are kept. */
@@ -107,7 +107,8 @@ function isOutdated({ alerts, createdAt }: Override, versions: readonly Override
   if (alerts === undefined) return false
   let later = 0
   return versions.some(
-    (one) => (one.alerts?.version ?? 0) > alerts.version && one.createdAt >= createdAt && ++later === VERSIONS_KEPT,
+    (version) =>
+      (version.alerts?.version ?? 0) > alerts.version && version.createdAt >= createdAt && ++later === VERSIONS_KEPT,
   )
 }
 

@@ -1,8 +1,8 @@
 import type { Override } from '@windrose/overrides'
-import type { GrowingSet, Instruction } from '@windrose/store'
+import type { Instruction, TwoPhaseSet } from '@windrose/store'
 import * as z from 'zod'
 import { goodFields, TIME } from '../entries/foreign-data.ts'
-import { EQUAL_MS, type Lead } from './peer-uptimes.ts'
+import { type ClockLead, EQUAL_CLOCKS_MS } from './peer-uptimes.ts'
 
 /** When instructions end, by id, on the monotonic clock of the process that started at `start`. */
 export interface PublishedEnds {
@@ -40,7 +40,7 @@ export class Countdowns {
   }
 
   /** Takes the ends of another server. A pause or a delay makes an end seem later, so the earliest counts. True if any is new. */
-  learn({ at }: PublishedEnds, lead: Lead, { made, cleared }: GrowingSet<Instruction>): boolean {
+  learn({ at }: PublishedEnds, lead: ClockLead, { made, cleared }: TwoPhaseSet<Instruction>): boolean {
     const earlier = Object.entries(at).filter(
       ([id, end]) =>
         made.has(id) && !cleared.has(id) && end - lead.ms < (this.#ends.get(id) ?? Number.POSITIVE_INFINITY) - STEP_MS,
@@ -50,7 +50,7 @@ export class Countdowns {
   }
 
   /** Forgets what the set no longer needs. */
-  tidy({ made, cleared }: GrowingSet<Instruction>): void {
+  tidy({ made, cleared }: TwoPhaseSet<Instruction>): void {
     for (const id of this.#ends.keys()) if (!made.has(id) || cleared.has(id)) this.#ends.delete(id)
     for (const id of this.#shifts.keys()) if (!made.has(id)) this.#shifts.delete(id)
   }
@@ -61,28 +61,28 @@ export class Countdowns {
   }
 
   /** The set with all times on this server's clock as it is now; `set` itself if they are. */
-  retime<T extends Instruction>(set: GrowingSet<T>, timeMs: number): GrowingSet<T> {
+  retime<T extends Instruction>(set: TwoPhaseSet<T>, timeMs: number): TwoPhaseSet<T> {
     const epoch = timeMs - this.#monotonicMs()
     if (Math.abs(epoch - this.#epoch) < STEP_MS) return set
     this.#epoch = epoch
     const moved = [...this.#ends].flatMap(([id, end]) => {
-      const one = set.made.get(id)
-      if (one?.expiresAt === undefined) return []
+      const instruction = set.made.get(id)
+      if (instruction?.expiresAt === undefined) return []
       const before = this.#shifts.get(id) ?? 0
-      const offMs = Math.round(epoch + end - (one.expiresAt - before))
-      const shift = Math.abs(offMs) < EQUAL_MS ? 0 : offMs
+      const offMs = Math.round(epoch + end - (instruction.expiresAt - before))
+      const shift = Math.abs(offMs) < EQUAL_CLOCKS_MS ? 0 : offMs
       if (Math.abs(shift - before) < STEP_MS) return []
       if (shift === 0) this.#shifts.delete(id)
       else this.#shifts.set(id, shift)
-      return [[id, shifted(one, shift - before)] as const]
+      return [[id, shifted(instruction, shift - before)] as const]
     })
     return moved.length === 0 ? set : { ...set, made: new Map([...set.made, ...moved]) }
   }
 
   /** An instruction with the times to save and to publish. This server's clock may be the wrong one, so they are not shifted. */
-  unshifted<T extends Instruction>(one: T): T {
-    const shift = this.#shifts.get(one.id)
-    return shift === undefined ? one : shifted(one, -shift)
+  unshifted<T extends Instruction>(instruction: T): T {
+    const shift = this.#shifts.get(instruction.id)
+    return shift === undefined ? instruction : shifted(instruction, -shift)
   }
 
   get hasShifts(): boolean {
@@ -103,12 +103,12 @@ export class Countdowns {
 /** The smallest shift that is applied. Smaller ones are not worth a new list. */
 const STEP_MS = 2000
 
-function shifted<T extends Instruction & Pick<Override, 'alerts'>>(one: T, ms: number): T {
-  const { createdAt, expiresAt, alerts } = one
+function shifted<T extends Instruction & Pick<Override, 'alerts'>>(instruction: T, ms: number): T {
+  const { createdAt, expiresAt, alerts } = instruction
   // Only overrides are checked for this field.
   const firing = Array.isArray(alerts?.firing) && alerts.firing.map((alert) => ({ ...alert, until: alert?.until + ms }))
   return {
-    ...one,
+    ...instruction,
     createdAt: createdAt + ms,
     expiresAt: expiresAt! + ms,
     ...(firing && { alerts: { ...alerts, firing } }),

@@ -2,22 +2,22 @@ import type { PartName } from '@windrose/store'
 import {
   type Clearing,
   EMPTY_SET,
-  formatRange,
-  type GrowingSet,
+  formatIdRange,
   type Instruction,
   isExpired,
   listInForce,
   listPlanned,
   mergeSets,
-  readRanges,
+  readIdRanges,
+  type TwoPhaseSet,
   tidySet,
 } from '@windrose/store'
 import * as z from 'zod'
 import { fieldsOf } from '../entries/fields-of.ts'
 import type { TypeGuard } from '../entries/foreign-data.ts'
-import type { SharedPart, Sharing } from '../entries/part-sharing.ts'
+import type { PartSharing, SharedPart } from '../entries/part-sharing.ts'
 import { Countdowns, PUBLISHED_ENDS, type PublishedEnds } from './countdowns.ts'
-import type { Lead, PeerUptimes } from './peer-uptimes.ts'
+import type { ClockLead, PeerUptimes } from './peer-uptimes.ts'
 import { isClearing } from './read-instruction.ts'
 
 /** The form in which servers exchange a set and keep it on disk. */
@@ -30,7 +30,7 @@ export interface SavedSet<T extends Instruction> {
   /** Entries that are in force on this server alone, and that it may withdraw. Others do not merge them. */
   readonly tentative?: readonly T[]
   readonly cleared: readonly Clearing[]
-  /** The ids of entries that were cleared long ago, as `formatRange` prints them. */
+  /** The ids of entries that were cleared long ago, as `formatIdRange` prints them. */
   readonly gone?: readonly string[]
   /** The notes of its `SetView`. */
   readonly notes?: object
@@ -41,7 +41,7 @@ export interface SetView<T extends Instruction> {
   /** Takes the entries in force, the planned ones, and the unchecked notes of others. `noted`: only its notes have changed. */
   update(inForce: readonly T[], planned: readonly T[], received: readonly unknown[]): 'moved' | 'noted' | undefined
   /** An entry as it applies here: one or more entries with the same id. */
-  show(one: T): readonly T[]
+  show(entry: T): readonly T[]
   readonly notes: object | undefined
 }
 
@@ -53,7 +53,7 @@ export interface SetChange<T extends Instruction> extends Partial<SavedSet<T>> {
 
 /** What all sets of a server need. */
 export interface SetContext {
-  readonly parts: Pick<Sharing, 'share'>
+  readonly parts: Pick<PartSharing, 'share'>
   /** Epoch milliseconds. */
   readonly timeMs: () => number
   /**
@@ -71,7 +71,7 @@ export interface SetContext {
 
 /** The valid entries of a SavedSet. */
 interface ReadSet<T extends Instruction> {
-  readonly set: GrowingSet<T>
+  readonly set: TwoPhaseSet<T>
   readonly tentative: ReadonlyMap<string, T>
   readonly ends: PublishedEnds | undefined
   readonly notes: unknown
@@ -93,7 +93,7 @@ export class FleetSet<T extends Instruction> {
   /** The notes of an earlier process of this server, until the view has got them. */
   #recalled: unknown
   readonly #followers: (() => void)[] = []
-  #set: GrowingSet<T> = EMPTY_SET
+  #set: TwoPhaseSet<T> = EMPTY_SET
   #tentative: ReadonlyMap<string, T> = new Map()
   #inForce: readonly T[] = []
   #planned: readonly T[] = []
@@ -131,11 +131,11 @@ export class FleetSet<T extends Instruction> {
   }
 
   /** An entry of `set` as `inForce` and `planned` have it. */
-  show(one: T): readonly T[] {
-    return this.#view?.show(one) ?? [one]
+  show(entry: T): readonly T[] {
+    return this.#view?.show(entry) ?? [entry]
   }
 
-  get set(): GrowingSet<T> {
+  get set(): TwoPhaseSet<T> {
     return this.#set
   }
 
@@ -143,18 +143,18 @@ export class FleetSet<T extends Instruction> {
     const { gone = [] } = this.#set
     const all = this.#set.made
       .values()
-      .map((one) => this.#countdowns.unshifted(one))
+      .map((entry) => this.#countdowns.unshifted(entry))
       .toArray()
     const partial = all.filter(isPartial)
-    const planned = this.#planned.filter((one) => !isPartial(one))
-    const made = all.filter((one) => !isPartial(one) && !planned.includes(one))
+    const planned = this.#planned.filter((entry) => !isPartial(entry))
+    const made = all.filter((entry) => !isPartial(entry) && !planned.includes(entry))
     const tentative = [...this.#tentative.values()]
     const notes = this.#view?.notes
     const rare = {
       ...(planned.length === 0 ? {} : { planned }),
       ...(partial.length === 0 ? {} : { partial }),
       ...(tentative.length === 0 ? {} : { tentative }),
-      ...(gone.length === 0 ? {} : { gone: gone.map(formatRange) }),
+      ...(gone.length === 0 ? {} : { gone: gone.map(formatIdRange) }),
       ...(notes && { notes }),
     }
     return { made, cleared: [...this.#set.cleared.values()], ...rare }
@@ -190,7 +190,7 @@ export class FleetSet<T extends Instruction> {
 
   /** Like `merge`, for what a caller of this server has asked for. */
   change(change: SetChange<T>, timeMs: number): boolean {
-    if (change.isForDuration) for (const one of change.made ?? []) this.#countdowns.start(one, timeMs)
+    if (change.isForDuration) for (const entry of change.made ?? []) this.#countdowns.start(entry, timeMs)
     return this.merge(change, timeMs)
   }
 
@@ -211,7 +211,7 @@ export class FleetSet<T extends Instruction> {
   }
 
   /** All entries that another server has, by its key. */
-  at(key: string): GrowingSet<T> {
+  at(key: string): TwoPhaseSet<T> {
     return this.#part.of(key)?.set ?? EMPTY_SET
   }
 
@@ -222,15 +222,15 @@ export class FleetSet<T extends Instruction> {
     const set = this.#set
     this.#set = this.#countdowns.retime(set, timeMs)
     this.#settleTimes()
-    const ended = before.filter((one) => isExpired(this.#set.made.get(one.id) ?? one, timeMs))
+    const ended = before.filter((entry) => isExpired(this.#set.made.get(entry.id) ?? entry, timeMs))
     const isDue = set !== this.#set || ended.length > 0 || this.#planned.some(({ startsAt }) => startsAt! <= timeMs)
     if (!isDue && timeMs >= this.#refreshedAt) return []
-    const expired = ended.flatMap((one) => this.show(one).map((shown) => ['expired', shown] as const))
+    const expired = ended.flatMap((entry) => this.show(entry).map((shown) => ['expired', shown] as const))
     this.#refresh(timeMs)
     const ids = new Set(before.map(({ id }) => id))
     const begun = this.#inForce.filter(({ id }) => !ids.has(id))
     if (begun.length > 0) this.#publish(true)
-    return [...expired, ...begun.flatMap((one) => this.show(one).map((shown) => ['began', shown] as const))]
+    return [...expired, ...begun.flatMap((entry) => this.show(entry).map((shown) => ['began', shown] as const))]
   }
 
   #read(saved: unknown): ReadSet<T> {
@@ -239,7 +239,7 @@ export class FleetSet<T extends Instruction> {
       set: {
         made: byId([...made, ...planned, ...partial], this.#isOne),
         cleared: byId(cleared, isClearing),
-        ...(gone.length > 0 && { gone: readRanges(gone) }),
+        ...(gone.length > 0 && { gone: readIdRanges(gone) }),
       },
       tentative: byId(tentative, this.#isOne),
       ends,
@@ -262,7 +262,7 @@ export class FleetSet<T extends Instruction> {
     return (notes !== undefined && this.review()) || hasChanged
   }
 
-  #leadFor(ends: PublishedEnds | undefined, key: string): Lead | undefined {
+  #leadFor(ends: PublishedEnds | undefined, key: string): ClockLead | undefined {
     const lead = this.#context.timers?.uptimes.leadOf(key)
     return lead?.start === ends?.start ? lead : undefined
   }
@@ -288,13 +288,13 @@ export class FleetSet<T extends Instruction> {
     this.#part.publish({ ...this.saved, ...(ends && { ends }) }, isUrgent)
   }
 
-  #merge(set: GrowingSet<T>, timeMs: number): boolean {
+  #merge(set: TwoPhaseSet<T>, timeMs: number): boolean {
     const hasChanged = this.#take(set, timeMs)
     if (hasChanged) this.#publish(true)
     return hasChanged
   }
 
-  #take(set: GrowingSet<T>, timeMs: number): boolean {
+  #take(set: TwoPhaseSet<T>, timeMs: number): boolean {
     const before = this.#set
     const merged = mergeSets(before, set)
     const retimed = this.#countdowns.retime(merged, timeMs)
@@ -325,14 +325,14 @@ export class FleetSet<T extends Instruction> {
   }
 
   #show(): void {
-    const show = (one: T): readonly T[] => this.show(one)
+    const show = (entry: T): readonly T[] => this.show(entry)
     this.#shown = { inForce: this.#inForce.flatMap(show), planned: this.#planned.flatMap(show) }
     for (const onChange of this.#followers) onChange()
   }
 }
 
-function isPartial(one: Instruction): boolean {
-  return 'percent' in one
+function isPartial(entry: Instruction): boolean {
+  return 'percent' in entry
 }
 
 const LIST = z.array(z.unknown()).catch([])
@@ -352,5 +352,5 @@ function byId<T extends { readonly id: string }>(
   list: readonly unknown[],
   isOne: TypeGuard<T>,
 ): ReadonlyMap<string, T> {
-  return new Map(list.filter(isOne).map((one) => [one.id, one]))
+  return new Map(list.filter(isOne).map((entry) => [entry.id, entry]))
 }

@@ -3,8 +3,8 @@ import type { Log } from '@windrose/system'
 import { tidyAlertEnds, tidyOverrides } from './alert-versions.ts'
 import { FleetSet, type SavedSet, type SetContext } from './fleet-set.ts'
 import { isAlertEnd, isChallenge, isOverride, isRevocation, logOverride } from './read-instruction.ts'
+import type { AddressedConfiguration } from './renames/address-layout.ts'
 import { FollowedOverrides } from './renames/followed-overrides.ts'
-import type { LaidOut } from './renames/layout.ts'
 
 /** The names of the sets. Each is also that of a part, and of a field of the state file. */
 const NAMES = ['overrides', 'challenges', 'revoked', 'resolved'] as const
@@ -33,7 +33,7 @@ export class Instructions {
     context: SetContext,
     saved: UncheckedSets | undefined,
     savedEndpoints: readonly string[],
-    configuration: LaidOut,
+    configuration: AddressedConfiguration,
   ) {
     this.#followed = new FollowedOverrides(configuration, savedEndpoints)
     this.overrides = new FleetSet(context, 'overrides', isOverride, tidyOverrides, this.#followed)
@@ -59,7 +59,7 @@ export class Instructions {
   }
 
   /** Switches to another configuration, or to other endpoints in `changed` rows. True if an override has followed its addresses. */
-  adopt(configuration: LaidOut, changed?: readonly number[]): boolean {
+  adopt(configuration: AddressedConfiguration, changed?: readonly number[]): boolean {
     return this.#followed.adopt(configuration, changed) && this.overrides.review()
   }
 

@@ -4,7 +4,7 @@ import { BEAT_MS } from '@windrose/system'
 import { fieldsOf } from '../entries/fields-of.ts'
 
 /** How far the monotonic clock of another server's process is ahead of this one. Delays can only make it seem less. */
-export interface Lead {
+export interface ClockLead {
   /** The start of that process. */
   readonly start: number
   /** Never more than the last beat shows. Clocks drift, and with a lead that is too large an end gets earlier at every exchange. */
@@ -14,7 +14,7 @@ export interface Lead {
 }
 
 interface Measured {
-  readonly lead: Lead
+  readonly lead: ClockLead
   readonly uptime: number
   /** The lead in the first of the beats that agree. */
   readonly firstMs: number
@@ -58,7 +58,7 @@ export class PeerUptimes {
    * The lead of another server's clock. It is undefined until beats have agreed for a while, because one beat may have lain in a store for
    * a day.
    */
-  leadOf(key: string): Lead | undefined {
+  leadOf(key: string): ClockLead | undefined {
     const known = this.#measured.get(key)
     return known !== undefined && known.to - known.lead.from >= JITTER_MS ? known.lead : undefined
   }
@@ -68,10 +68,13 @@ export class PeerUptimes {
     const now = this.#clock.monotonicMs()
     const timeMs = this.#clock.wallMs()
     const heard = [...this.#measured].filter(([key, { to }]) => now - to < JITTER_MS && this.leadOf(key))
-    return heard.length > 0 && heard.every(([, { epoch, lead }]) => Math.abs(epoch + now + lead.ms - timeMs) < EQUAL_MS)
+    return (
+      heard.length > 0 &&
+      heard.every(([, { epoch, lead }]) => Math.abs(epoch + now + lead.ms - timeMs) < EQUAL_CLOCKS_MS)
+    )
   }
 }
 
 const JITTER_MS = 2 * BEAT_MS
 /** The difference below which two clocks count as equal. */
-export const EQUAL_MS = 10_000
+export const EQUAL_CLOCKS_MS = 10_000

@@ -17,7 +17,7 @@ export function logOverride(
 }
 
 /** The schema of an override's target. */
-export const TARGET: z.ZodType<OverrideTarget> = z.union([
+export const OVERRIDE_TARGET: z.ZodType<OverrideTarget> = z.union([
   z.object({ kind: z.literal('site'), site: z.string() }),
   z.object({ kind: z.literal('team'), team: z.string(), site: z.string() }),
   z.object({ kind: z.literal('service'), service: z.string() }),
@@ -33,7 +33,7 @@ const ALERTS = z.array(
 export const isOverride: TypeGuard<Override> = guardOf(
   z.object({
     id: z.string(),
-    target: TARGET,
+    target: OVERRIDE_TARGET,
     action: z.enum(['drain', 'down', 'up']),
     percent: z.number().int().min(1).max(99).optional(),
     drill: z.boolean().optional(),

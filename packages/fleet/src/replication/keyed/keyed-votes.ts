@@ -73,7 +73,7 @@ export class VotesWriter {
     this.#details.set(id, detail)
     const { reasons, latency, loads } = packDetails([detail])
     const fields = reasons.flatMap(([reason, upState]) => [reason, upState, latency[0]])
-    const load = loads.map(([, one]) => one)
+    const load = loads.map(([, load]) => load)
     const flags = reasons.flatMap(([, , , ...all]) => all)
     const rest = detail?.isUp === false || flags.some((flag) => flag !== false) ? [load[0] ?? null, ...flags] : load
     this.#writer.set(id, [state, ...fields, ...rest])

@@ -1,6 +1,6 @@
 import type { Replicator } from '@windrose/store'
 import { levelNames } from '@windrose/store'
-import { Levels } from '../entries/levels.ts'
+import { LeveledMap } from '../entries/leveled-map.ts'
 
 /** A value with its sequence number. An entry without a value is a tombstone. */
 type KeyedEntry = readonly [sequence: number, key: string, value?: unknown]
@@ -17,7 +17,7 @@ export class KeyedWriter {
   readonly #values = new Map<string, unknown>()
   readonly #tombstones = new Set<string>()
   /** Undefined until the first value: a fleet without sources has none of these parts. */
-  #levels: Levels<KeyedEntry> | undefined
+  #levels: LeveledMap<KeyedEntry> | undefined
   #sequence = 0
 
   constructor(map: string, replicator: Pick<Replicator, 'publishPart'>) {
@@ -50,9 +50,9 @@ export class KeyedWriter {
     this.#levels?.flush(isUrgent)
   }
 
-  #openLevels(): Levels<KeyedEntry> {
+  #openLevels(): LeveledMap<KeyedEntry> {
     const floor = this.#sequence
-    return new Levels((level, entries, isUrgent) =>
+    return new LeveledMap((level, entries, isUrgent) =>
       this.#replicator.publishPart(this.#names[level]!, [floor, ...entries], isUrgent),
     )
   }

@@ -37,7 +37,7 @@ export class TargetPublisher {
       // An empty pool keeps the owner in its position.
       const { id, address, family, check, site, owner, pool = owner === undefined ? undefined : '' } = target
       if (check.type === 'push') continue
-      const key = keyOf(check)
+      const key = checkKey(check)
       if (!this.#uses.has(key)) this.#writer.set(key, wrapCheck(check))
       this.#uses.set(key, (this.#uses.get(key) ?? 0) + 1)
       this.#release(id)
@@ -116,6 +116,6 @@ export class WantedChecks {
 const CHECK = '#'
 const KEYS = new WeakMap<Check, string>()
 
-function keyOf(check: Check): string {
+function checkKey(check: Check): string {
   return KEYS.getOrInsertComputed(check, () => CHECK + hash('sha256', JSON.stringify(check), 'hex').slice(0, 16))
 }

@@ -2,7 +2,7 @@ import { COUNTED_MAX, EARLY_MAX, SAMPLED_MAX } from '@windrose/health'
 import type { ServerBody } from '../entries/server-body.ts'
 
 /** What a beat says about single targets, by their ids. */
-export type Findings = Pick<ServerBody, 'counted' | 'early' | 'sampled'>
+export type TargetFindings = Pick<ServerBody, 'counted' | 'early' | 'sampled'>
 
 /** The further ids for which something counts that was found under one id. */
 export type TwinsOf = (id: string) => readonly string[]
@@ -14,7 +14,7 @@ export function withTwins(ids: Iterable<string>, twinsOf: TwinsOf): readonly str
 }
 
 /** Repeats each finding for the twins of its target, as far as a beat has room. */
-export function repeatFindings({ counted, early, sampled }: Findings, twinsOf: TwinsOf): Findings {
+export function repeatFindings({ counted, early, sampled }: TargetFindings, twinsOf: TwinsOf): TargetFindings {
   const repeat = <T>(byId: Readonly<Record<string, T>>, max: number): Readonly<Record<string, T>> => {
     const entries = Object.entries(byId)
     const added = entries.flatMap(([id, value]) =>

@@ -8,12 +8,12 @@ import {
   type TargetList,
   TargetState,
 } from '@windrose/health'
-import { LastResult } from '@windrose/system'
+import { Memo } from '@windrose/system'
 import type { EndpointIndex } from '../../table/endpoint-index.ts'
 import type { KnownVerdicts } from '../../table/known-verdicts.ts'
 import { NO_MARKS } from '../entries/passive-marks.ts'
 import type { FleetProber } from '../fleet-prober.ts'
-import { type Findings, repeatFindings, withTwins } from './findings.ts'
+import { repeatFindings, type TargetFindings, withTwins } from './findings.ts'
 import { NO_TWINS, type TwinIds } from './twin-targets.ts'
 
 /** The part of a prober that gives its results. */
@@ -117,7 +117,7 @@ export class LentVotes {
     return PASSIVE.of(this, [own, this.#twins], () => new Set(withTwins(own, this.#twinsOf)))
   }
 
-  findings(): Findings {
+  findings(): TargetFindings {
     const prober = this.#prober
     const own = { counted: prober.counted?.(), early: prober.early?.(), sampled: prober.sampled?.() }
     return this.#twins === NO_TWINS ? own : repeatFindings(own, this.#twinsOf)
@@ -143,8 +143,8 @@ export class LentVotes {
   }
 }
 
-const LISTS = new LastResult<readonly [readonly TargetList[], readonly [TargetIds, number]]>()
-const STATES = new LastResult<Uint8Array>()
-const PASSIVE = new LastResult<ReadonlySet<string>>()
+const LISTS = new Memo<readonly [readonly TargetList[], readonly [TargetIds, number]]>()
+const STATES = new Memo<Uint8Array>()
+const PASSIVE = new Memo<ReadonlySet<string>>()
 /** The most lists in which a server votes. The details of all lists must fit into one part. */
 const LISTS_MAX = 4

@@ -1,6 +1,6 @@
 import { type Check, definitionText, makeProbeTarget, type ProbeTarget, probeText, timingText } from '@windrose/health'
 import type { PeerEntry } from '@windrose/store'
-import { LastResult, SILENCE_MS } from '@windrose/system'
+import { Memo, SILENCE_MS } from '@windrose/system'
 import { fieldsOf } from '../entries/fields-of.ts'
 import { unwrapCheck } from '../entries/published-checks.ts'
 import { WantedChecks } from '../keyed/wanted-targets.ts'
@@ -48,7 +48,7 @@ export class TwinTargets {
       fieldsOf(server.parts.get('checks')?.body)['checks'],
       this.#wanted.get(server.key)!.read(server),
     ])
-    for (const one of this.#former) one.since ??= now
+    for (const former of this.#former) former.since ??= now
     this.#former = this.#former.filter(({ since }) => now - since! < FORMER_MS)
     const former = this.#former.map(({ checks }) => checks)
     const pairs = PAIRS.of(this, [this.#own, ...published.flat(), ...former], () =>
@@ -79,21 +79,21 @@ function pairChecks(own: readonly Check[], others: readonly (readonly Check[])[]
       const isTwin = (other: Check): boolean =>
         definitionText(other) !== definitionText(check) &&
         (isNamesake(other) || !theirs.has(definitionText(check)) || !ours.has(definitionText(other)))
-      const all = [...(pairs.get(keyOf(check)) ?? []), ...(byProbe.get(probeText(check)) ?? []).filter(isTwin)]
-      const ranked = new Map([...all.filter(isNamesake), ...all].map((one) => [definitionText(one), one]))
-      if (ranked.size > 0) pairs.set(keyOf(check), [...ranked.values()].slice(0, TWINS_MAX))
+      const all = [...(pairs.get(twinKey(check)) ?? []), ...(byProbe.get(probeText(check)) ?? []).filter(isTwin)]
+      const ranked = new Map([...all.filter(isNamesake), ...all].map((check) => [definitionText(check), check]))
+      if (ranked.size > 0) pairs.set(twinKey(check), [...ranked.values()].slice(0, TWINS_MAX))
     }
   }
   return pairs
 }
 
-function keyOf(check: Check): string {
+function twinKey(check: Check): string {
   return KEYS.getOrInsertComputed(check, () => JSON.stringify([check.name, definitionText(check)]))
 }
 
 /** The checks without duplicates. Each service may have a copy of a check, with the names that lead to it. */
 function distinct(checks: readonly Check[]): readonly Check[] {
-  return [...new Map(checks.map((check) => [keyOf(check), check])).values()]
+  return [...new Map(checks.map((check) => [twinKey(check), check])).values()]
 }
 
 function listIds(targets: readonly ProbeTarget[], pairs: Pairs): TwinIds {
@@ -101,7 +101,7 @@ function listIds(targets: readonly ProbeTarget[], pairs: Pairs): TwinIds {
   const ours = new Map<string, readonly string[]>()
   for (const target of targets) {
     const { id, address, family, check, connectTo } = target
-    const checks = pairs.get(keyOf(check))
+    const checks = pairs.get(twinKey(check))
     if (checks === undefined) continue
     // Sources change the list all the time, and an id costs a hash.
     const ids = TARGET_IDS.of(target, checks, () =>
@@ -122,7 +122,9 @@ function hasSameTimings(some: readonly Check[], others: readonly Check[]): boole
 /** The checks of others are only compared and hashed, so they need not be valid. */
 function checksIn(list: unknown): readonly Check[] {
   const checks: readonly Check[] = Array.isArray(list) ? (list.map(unwrapCheck) as Check[]) : []
-  return checks.filter((one) => fieldsOf(one) === (one as object) && !one.isAuxiliary && isShallow(one, DEPTH_MAX))
+  return checks.filter(
+    (check) => fieldsOf(check) === (check as object) && !check.isAuxiliary && isShallow(check, DEPTH_MAX),
+  )
 }
 
 /** Whether a value is nested at most so deeply. Formatting it recurses, so one without a limit would exhaust the stack. */
@@ -133,9 +135,9 @@ function isShallow(value: unknown, depth: number): boolean {
 
 const DEPTH_MAX = 16
 const KEYS = new WeakMap<Check, string>()
-const PAIRS = new LastResult<Pairs>()
-const IDS = new LastResult<TwinIds>()
-const TARGET_IDS = new LastResult<readonly string[]>()
+const PAIRS = new Memo<Pairs>()
+const IDS = new Memo<TwinIds>()
+const TARGET_IDS = new Memo<readonly string[]>()
 /** The most twins of one target. Each costs a hash, and room in the beats. */
 const TWINS_MAX = 4
 /** For how long the former checks are kept. By then every agent that still votes has read the new list, and has probed it. */

@@ -1,9 +1,9 @@
-import { findFront, listTargets, makeProbeTarget, packDetails, TargetState } from '@windrose/health'
+import { createTargetList, findFront, makeProbeTarget, packDetails, TargetState } from '@windrose/health'
 import { SILENCE_MS } from '@windrose/system'
 import { recallDown } from '../../state/recall-down.ts'
 import { TCP } from '../../testing/fleet.ts'
 import { packMarks } from '../entries/passive-marks.ts'
-import { printPublished } from '../entries/published-checks.ts'
+import { toPublishedChecks } from '../entries/published-checks.ts'
 import { VotesWriter } from '../keyed/keyed-votes.ts'
 import { TargetPublisher } from '../keyed/wanted-targets.ts'
 import { Peers, packedStates } from '../peers.ts'
@@ -13,15 +13,15 @@ import { NO_TWINS } from './twin-targets.ts'
 const { none, up, down } = TargetState
 const SLOW = { ...TCP, intervalMs: 10_000 }
 const targetOf = (check, host = 1) => makeProbeTarget(`192.0.2.${host}`, 'ipv4', check)
-const listOf = (targets) => listTargets(targets.map(({ id }) => id))
-const inOrder = (targets) => listOf(targets).ids.map((id) => targets.find((one) => one.id === id))
+const listOf = (targets) => createTargetList(targets.map(({ id }) => id))
+const inOrder = (targets) => listOf(targets).ids.map((id) => targets.find((target) => target.id === id))
 
 /** The entry of a process that knows nothing of twins. `stateOf` and `detailOf` take a target. */
 function entryOf(targets, stateOf, { kind = 'server', detailOf = () => undefined, ...body } = {}) {
   const list = listOf(targets)
   const sorted = inOrder(targets)
   const parts = new Map([
-    ['checks', { body: JSON.parse(JSON.stringify(printPublished(list, sorted))) }],
+    ['checks', { body: JSON.parse(JSON.stringify(toPublishedChecks(list, sorted))) }],
     ['detail', { body: { [list.hash]: packDetails(sorted.map(detailOf)) } }],
   ])
   const words = packedStates(list, Uint8Array.from(sorted, stateOf))
@@ -31,7 +31,7 @@ function entryOf(targets, stateOf, { kind = 'server', detailOf = () => undefined
 
 /** A server with these targets that has received some entries. */
 function open(targets, ...entries) {
-  const received = new Map(entries.map((one) => [one.key, one]))
+  const received = new Map(entries.map((entry) => [entry.key, entry]))
   const peers = new Peers(() => received)
   const list = listOf(targets)
   peers.setList(list, list, inOrder(targets))
@@ -186,6 +186,6 @@ test('after a start with another timing, only the targets of dead endpoints begi
   const index = { list: listOf(targets), targets, endpointsOf: users.map((ids) => ids.map((id) => ({ id }))) }
   // This server has never reached the last address.
   const seenUp = targets.slice(0, -1).map(({ address }) => address)
-  const recall = (id) => recallDown({ seenUp, down: [id] }, index, { memoryOf: (one) => MEMORIES[one] }).down
+  const recall = (id) => recallDown({ seenUp, down: [id] }, index, { memoryOf: (row) => MEMORIES[row] }).down
   expect([recall('vanished'), recall(targets[1].id)]).toEqual([['vanished', targets[0].id], [targets[1].id]])
 })

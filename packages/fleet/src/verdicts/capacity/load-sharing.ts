@@ -1,14 +1,14 @@
 import type { MeasuredLoads } from '@windrose/guarantees'
 import { type DetailLookup, positionsIn, TargetState, type Vote } from '@windrose/health'
-import { healthOf, takesLoad, WHOLE } from '@windrose/steering'
+import { healthOf, takesLoad, WHOLE_SHARE } from '@windrose/steering'
 import * as z from 'zod'
 import type { ServerBody, SiteFlow } from '../../replication/entries/server-body.ts'
 import type { Peer } from '../../replication/peers.ts'
 import type { EndpointIndex, IndexedConfiguration } from '../../table/endpoint-index.ts'
 import { type CountedAnswers, countsBefore, smoothRates } from './counted-answers.ts'
 import { FIGURE_STANDS_MS, NOTHING_REPORTED } from './reported-load.ts'
-import { figureOfSite, type LoadReport, type LoadTarget } from './site-figure.ts'
-import { type CapacityState, INTERVAL_MS, type MeasuredSite, NOBODY_MOVED, stepCapacity } from './step-capacity.ts'
+import { computeSiteLoad, type LoadReport, type LoadTarget } from './site-figure.ts'
+import { CAPACITY_STEP_MS, type CapacityState, type MeasuredSite, NOBODY_MOVED, stepCapacity } from './step-capacity.ts'
 
 /** The use of a site with a capacity. */
 export interface SiteUse {
@@ -113,7 +113,7 @@ export class LoadSharing {
 
   /**
    * Computes the shares if this server decides; otherwise takes them from the server that does. Then writes them into the table.
-   * The deciding server computes them every INTERVAL_MS, and at once when a site goes down or comes back. Returns the services
+   * The deciding server computes them every CAPACITY_STEP_MS, and at once when a site goes down or comes back. Returns the services
    * whose answers may have changed.
    */
   step(peers: LoadPeers, self: ServerName, servers: readonly Peer[], now: number): readonly number[] {
@@ -134,7 +134,7 @@ export class LoadSharing {
       ...(capacity?.reported === undefined
         ? {}
         : {
-            reported: figureOfSite(capacity.reported.combine, loadTargetsOf(endpointIndex, site), (target) =>
+            reported: computeSiteLoad(capacity.reported.combine, loadTargetsOf(endpointIndex, site), (target) =>
               loadReports(target, peers),
             ),
           }),
@@ -144,7 +144,7 @@ export class LoadSharing {
     if (!this.#isLeading) {
       if (leader !== undefined) this.#state = leader.shares
       this.#steppedAt = now
-    } else if (hasFlipped || now - this.#steppedAt >= INTERVAL_MS) {
+    } else if (hasFlipped || now - this.#steppedAt >= CAPACITY_STEP_MS) {
       this.#state = stepCapacity(this.#state, this.#measured, now - this.#steppedAt)
       this.#steppedAt = now
     }
@@ -156,7 +156,7 @@ export class LoadSharing {
     for (const [site, { name }] of configuration.sites.entries()) {
       const { keeps, takes } = this.#state.sites[name] ?? { keeps: 1, takes: 1 }
       for (const [shares, share] of [[table.shares.keeps, keeps] as const, [table.shares.takes, takes] as const]) {
-        const part = Math.round(share * WHOLE)
+        const part = Math.round(share * WHOLE_SHARE)
         isNew ||= shares[site] !== part
         shares[site] = part
       }
@@ -253,7 +253,7 @@ export function loadTargetsOf({ configuration }: EndpointIndex, site: number): r
 
 function findLoadTargets({ sites, endpoints }: IndexedConfiguration): readonly (readonly LoadTarget[])[] {
   const found = sites.map(
-    ({ capacity }) => new Map<string, LoadTarget>(capacity?.reported?.targets.map((one) => [one.id, one])),
+    ({ capacity }) => new Map<string, LoadTarget>(capacity?.reported?.targets.map((target) => [target.id, target])),
   )
   for (const { site, probes = [] } of endpoints) {
     for (const probe of probes) {

@@ -60,7 +60,7 @@ export function learnLoad(
 }
 
 /** Answers a second that cause this load; undefined if unknown: there was no figure, or the last one is too old. */
-export function answersFor(load: number, { perAnswer, ageMs }: ReportedLoad): number | undefined {
+export function answerRateFor(load: number, { perAnswer, ageMs }: ReportedLoad): number | undefined {
   return perAnswer === undefined || ageMs > FIGURE_STANDS_MS ? undefined : load / perAnswer
 }
 

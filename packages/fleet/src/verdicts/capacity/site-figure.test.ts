@@ -1,4 +1,4 @@
-import { figureOfSite, type LoadReport } from './site-figure.ts'
+import { computeSiteLoad, type LoadReport } from './site-figure.ts'
 
 const figure = (value: number): LoadReport => ({ isDown: false, load: { figure: value } })
 const down: LoadReport = { isDown: true }
@@ -6,7 +6,7 @@ const silent: LoadReport = { isDown: false, load: { problem: 'no header X-Load' 
 
 function read(combine: 'sum' | 'mean' | 'max', reports: Readonly<Record<string, readonly LoadReport[]>>) {
   const targets = Object.keys(reports).map((id) => ({ id, family: id.split(' ')[0]! }))
-  return figureOfSite(combine, targets, (id) => reports[id]!)
+  return computeSiteLoad(combine, targets, (id) => reports[id]!)
 }
 
 test.each([

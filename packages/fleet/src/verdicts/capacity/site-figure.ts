@@ -21,7 +21,7 @@ export interface LoadReport {
  * IPv4 and IPv6 endpoints are combined separately, and the larger result counts, because most machines have an address of each
  * family.
  */
-export function figureOfSite(
+export function computeSiteLoad(
   combine: 'sum' | 'mean' | 'max',
   targets: readonly LoadTarget[],
   reportsOf: (target: string) => readonly LoadReport[],

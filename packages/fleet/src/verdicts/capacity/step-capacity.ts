@@ -1,6 +1,6 @@
 import type { LoadFigure } from '@windrose/health'
 import type { SiteFlow } from '../../replication/entries/server-body.ts'
-import { answersFor, learnLoad, NOTHING_REPORTED, type ReportedLoad } from './reported-load.ts'
+import { answerRateFor, learnLoad, NOTHING_REPORTED, type ReportedLoad } from './reported-load.ts'
 
 /** A site as measured since the last step. */
 export interface MeasuredSite {
@@ -43,7 +43,7 @@ export interface CapacityState {
 export const NOBODY_MOVED: CapacityState = { sites: {}, sought: 0 }
 
 /**
- * Moves load above a site's limit to the next site that has room. Call it every INTERVAL_MS, and at once when a site with a
+ * Moves load above a site's limit to the next site that has room. Call it every CAPACITY_STEP_MS, and at once when a site with a
  * capacity goes down or comes up.
  *
  * - A site keeps as many of its own clients as it has room for. Their demand is counted wherever they are sent, so this share is
@@ -62,7 +62,7 @@ export function stepCapacity(
   elapsedMs: number,
 ): CapacityState {
   const weight = 1 - 2 ** (-elapsedMs / HALF_LIFE_MS)
-  const step = MOVED_MAX * Math.min(1, elapsedMs / INTERVAL_MS)
+  const step = MOVED_MAX * Math.min(1, elapsedMs / CAPACITY_STEP_MS)
   const compared = measured.map((site) => {
     const was = state.sites[site.name] ?? firstState(site)
     const mean = blend(was.mean, { ...site.flow, keeps: was.keeps, takes: was.takes }, weight)
@@ -97,7 +97,7 @@ function compareWithLimit(
   if (reading === undefined) return { reported: NOTHING_REPORTED, most }
   const answers = flow.fixed + flow.own + flow.taken
   const reported = learnLoad(was.reported, reading, { answers, most, elapsedMs })
-  return { reported, most: answersFor(most, reported) }
+  return { reported, most: answerRateFor(most, reported) }
 }
 
 /** The demand of clients that prefer a site, wherever they are sent. */
@@ -163,7 +163,7 @@ function blend(before: SiteState['mean'], now: SiteState['mean'], weight: number
 }
 
 /** Milliseconds between two steps. */
-export const INTERVAL_MS = 5000
+export const CAPACITY_STEP_MS = 5000
 /** The largest change of a share in one interval. */
 export const MOVED_MAX = 0.1
 /** Shares grow more slowly, by this part of MOVED_MAX: for a site's own clients, and for guests. */

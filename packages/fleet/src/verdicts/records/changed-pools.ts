@@ -2,22 +2,22 @@ import type { Endpoint, Service } from '@windrose/steering'
 import { isPoolReference } from '@windrose/text'
 import type { EndpointIndex, IndexedConfiguration } from '../../table/endpoint-index.ts'
 import { lacksContact } from '../../votes/contact.ts'
-import type { Situation } from '../write-table.ts'
+import type { VerdictInputs } from '../write-table.ts'
 import type { PoolRecord } from './pool-record.ts'
-import { hasFalls, type Records } from './records.ts'
-import { countFalls, type PoolSight, updatePool } from './update-pool.ts'
+import { type HealthRecords, hasFalls } from './records.ts'
+import { countFalls, type PoolSnapshot, updatePool } from './update-pool.ts'
 
 type Configured = IndexedConfiguration['endpoints'][number]
 
 /** The pools in which an endpoint has changed. There may be a hundred thousand pools, so a step reads only these. */
 export class ChangedPools {
-  readonly #records: Records
+  readonly #records: HealthRecords
   /** Each maps a pool to one of its present or former endpoints. */
   readonly #changed = new Map<PoolRecord, Configured>()
   readonly #mayHaveTurned = new Map<PoolRecord, Configured>()
   #isFirst = true
 
-  constructor(records: Records) {
+  constructor(records: HealthRecords) {
     this.#records = records
   }
 
@@ -42,10 +42,10 @@ export class ChangedPools {
   /** Updates their records from the table. Returns the endpoints of those that have fallen or recovered. */
   step(
     { configuration: { services }, table: { health } }: EndpointIndex,
-    { contact, now }: Situation,
+    { contact, now }: VerdictInputs,
   ): readonly Endpoint[] {
     const { rows } = this.#records
-    const sightOf = ({ site }: PoolRecord, service: Service): PoolSight => {
+    const sightOf = ({ site }: PoolRecord, service: Service): PoolSnapshot => {
       const position = service.pools.findIndex(({ siteName, nested }) => siteName === site && nested === undefined)
       return { service, position, health, rows, now }
     }

@@ -1,9 +1,9 @@
 import { type EndpointMemory, isAlive, NO_MEMORY } from '@windrose/health'
 import type { Endpoint, Family } from '@windrose/steering'
 import { addMs, type LivedTime, LONG_AGO, laterOf, NO_END } from '@windrose/system'
-import { familyOf } from '../../table/endpoint-index.ts'
-import { ejectedUntil, type Move, NO_MOVE } from './move.ts'
-import { type Episode, GLOBAL, type PoolRecord } from './pool-record.ts'
+import { endpointFamily } from '../../table/endpoint-index.ts'
+import { type ClientMove, ejectedUntil, NO_MOVE } from './move.ts'
+import { GLOBAL, type PoolRecord, type UnreliableEpisode } from './pool-record.ts'
 
 /** The verdicts of an endpoint. They are kept for a while when it leaves the configuration. */
 export interface RememberedVerdicts {
@@ -34,7 +34,7 @@ export interface EndpointRecord extends RememberedVerdicts {
   /** Whether a revision on trial has changed its checks, so that it keeps its verdict. */
   isOnTrial: boolean
   /** Whether it is ejected as a bad machine. That has an effect only while it `isLeftOut`, because its pool can spare it. */
-  move: Move
+  move: ClientMove
   isLeftOut: boolean
   /**
    * Until when an operator kept all clients off it, by a drain or by forcing it down. A hold of manual failback does not count. A fall
@@ -51,11 +51,11 @@ export interface EndpointRecord extends RememberedVerdicts {
 }
 
 /** The record of an endpoint that joins the configuration. `known` are its verdicts from before. */
-export function newEndpoint(endpoint: Endpoint, pool: PoolRecord, known?: RememberedVerdicts): EndpointRecord {
+export function createEndpointRecord(endpoint: Endpoint, pool: PoolRecord, known?: RememberedVerdicts): EndpointRecord {
   return {
     id: endpoint.id,
     pool,
-    family: familyOf(endpoint),
+    family: endpointFamily(endpoint),
     memory: known?.memory ?? NO_MEMORY,
     views: known?.views,
     unvotedSince: undefined,
@@ -104,7 +104,7 @@ export function nextMaintenance(record: EndpointRecord, riseMs: () => number, no
 }
 
 /** The episode of its pool. */
-export function episodeOf({ pool, family }: EndpointRecord): Episode | undefined {
+export function episodeOf({ pool, family }: EndpointRecord): UnreliableEpisode | undefined {
   return pool[family].episode
 }
 

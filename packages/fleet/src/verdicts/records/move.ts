@@ -7,7 +7,7 @@ export const Shed = { none: 0, quarter: 0.25, half: 0.5, all: 1 } as const
 export type Shed = (typeof Shed)[keyof typeof Shed]
 
 /** The last move of the clients of a pool or a machine that half works. It is saved, and travels between the servers. */
-export interface Move {
+export interface ClientMove {
   /** Counts the moves of this place, on all servers together. */
   readonly serial: number
   readonly from: Shed
@@ -31,7 +31,7 @@ export interface Backoff {
 }
 
 /** The move of a place whose clients have never moved. */
-export const NO_MOVE: Move = {
+export const NO_MOVE: ClientMove = {
   serial: 0,
   from: Shed.none,
   to: Shed.none,
@@ -42,36 +42,40 @@ export const NO_MOVE: Move = {
 }
 
 /** Until when a place is ejected. Its ramp begins then, so clients that flee from a substitute need not wait for one. */
-export function ejectedUntil({ from, to, at, isRecovery }: Move): LivedTime {
+export function ejectedUntil({ from, to, at, isRecovery }: ClientMove): LivedTime {
   return to === Shed.all ? NO_END : isRecovery && from === Shed.all ? at : LONG_AGO
 }
 
 /** The backoff that bars a state now, if there is one. */
-export function backoffAt({ backoffs }: Move, shed: Shed, now: LivedTime): Backoff | undefined {
-  return backoffs.find((one) => one.shed === shed && now < one.until)
+export function backoffAt({ backoffs }: ClientMove, shed: Shed, now: LivedTime): Backoff | undefined {
+  return backoffs.find((backoff) => backoff.shed === shed && now < backoff.until)
 }
 
 /** Whether a move has taken some of the clients away, but not all. */
-export function isShedding({ to }: Move): boolean {
+export function isPartialMove({ to }: ClientMove): boolean {
   return to !== Shed.none && to !== Shed.all
 }
 
 /** Whether a move is later than another. All servers take the same one, also if two of them have decided at once. */
-export function isLater(one: Move, other: Move): boolean {
-  return (one.serial - other.serial || one.to - other.to) > 0
+export function isLaterMove(a: ClientMove, b: ClientMove): boolean {
+  return (a.serial - b.serial || a.to - b.to) > 0
 }
 
 /** The same move on a clock that is so far ahead. The clock of the state file shows 0. */
-export function onClock(move: Move, aheadMs: number): Move {
+export function shiftMove(move: ClientMove, aheadMs: number): ClientMove {
   const shift = (time: LivedTime): LivedTime => Math.round(addMs(time, aheadMs)) as LivedTime
-  return { ...move, at: shift(move.at), backoffs: move.backoffs.map((one) => ({ ...one, until: shift(one.until) })) }
+  return {
+    ...move,
+    at: shift(move.at),
+    backoffs: move.backoffs.map((backoff) => ({ ...backoff, until: shift(backoff.until) })),
+  }
 }
 
 const SHED = z.literal(Object.values(Shed))
 const TIME = z.custom<LivedTime>(Number.isFinite)
 
 /** The schema of a move in the state file, or from another server. */
-export const MOVE: z.ZodType<Move> = z.object({
+export const MOVE: z.ZodType<ClientMove> = z.object({
   serial: z.int().positive(),
   from: SHED,
   to: SHED,

@@ -13,11 +13,11 @@ async function open(first, { source, ...more } = {}) {
   const configure = (layout) => {
     const endpoints = []
     const pools = Object.entries(layout).map(([siteName, numbers], site) => {
-      for (const one of numbers.map((number) => base.endpoints[number - 1])) {
-        const id = `web/${siteName}/${one.endpoint.label}`
-        endpoints.push({ ...one, site, endpoint: { ...one.endpoint, index: endpoints.length, id, source } })
+      for (const moved of numbers.map((number) => base.endpoints[number - 1])) {
+        const id = `web/${siteName}/${moved.endpoint.label}`
+        endpoints.push({ ...moved, site, endpoint: { ...moved.endpoint, index: endpoints.length, id, source } })
       }
-      return { site, siteName, endpoints: endpoints.flatMap((one) => (one.site === site ? one.endpoint : [])) }
+      return { site, siteName, endpoints: endpoints.flatMap((moved) => (moved.site === site ? moved.endpoint : [])) }
     })
     const steps = [{ kind: 'failover', tiers: pools.map((_, i) => [i]), trickle: 0 }]
     const sites = Object.keys(layout).map((name) => ({ name, riskGroups: [] }))

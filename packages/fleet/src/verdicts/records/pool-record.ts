@@ -1,7 +1,7 @@
 import { type EndpointMemory, NO_MEMORY, returnedAt, TargetState } from '@windrose/health'
 import type { Family, PoolFailure } from '@windrose/steering'
 import { type LivedTime, LONG_AGO, NO_END, PROCESS_START } from '@windrose/system'
-import { type Move, NO_MOVE } from './move.ts'
+import { type ClientMove, NO_MOVE } from './move.ts'
 
 /**
  * All that a server remembers of the endpoints of one service at one site. `update-pool.ts` keeps it up to date.
@@ -76,8 +76,8 @@ export interface FamilyRecord {
    * server that is cut off counts none.
    */
   readonly falls: ReadonlyMap<string, EndpointMemory> | undefined
-  readonly episode: Episode | undefined
-  readonly move: Move
+  readonly episode: UnreliableEpisode | undefined
+  readonly move: ClientMove
 }
 
 /**
@@ -94,7 +94,7 @@ export const REACTIONS = ['noted', 'waiting', 'avoided', 'followed'] as const
  * The time in which a pool is unreliable. A pool is up but fails a steady share of its probes, or did so lately. `unreliable/episodes.ts`
  * writes this.
  */
-export interface Episode<Memory = EndpointMemory> {
+export interface UnreliableEpisode<Memory = EndpointMemory> {
   /** It is "down" while the pool is unreliable. */
   memory: Memory
   reaction: (typeof REACTIONS)[number]
@@ -107,7 +107,7 @@ export interface Episode<Memory = EndpointMemory> {
 /** The name of the view of all vantages together. */
 export const GLOBAL = ''
 /** The memory of something that has not fallen lately. */
-export const STEADY: EndpointMemory = { ...NO_MEMORY, verdict: TargetState.up }
+export const STEADY_MEMORY: EndpointMemory = { ...NO_MEMORY, verdict: TargetState.up }
 
 /** A family before its first step. */
 export const UNSEEN_FAMILY: FamilyRecord = {
@@ -125,7 +125,7 @@ export const UNSEEN_FAMILY: FamilyRecord = {
 }
 
 /** The record of a pool that joins the configuration. */
-export function newPool(name: string, site: string): PoolRecord {
+export function createPoolRecord(name: string, site: string): PoolRecord {
   return {
     name,
     site,
@@ -144,40 +144,43 @@ export function familyKey(pool: PoolRecord, family: Family): string {
 }
 
 /** How the addresses of one family have failed; undefined if they have not. */
-export function failureOf({ state }: FamilyRecord): PoolFailure | undefined {
+export function familyFailure({ state }: FamilyRecord): PoolFailure | undefined {
   return state === 'down' || state === 'small' ? state : undefined
 }
 
 /** Whether an operator's work explains why a pool does not serve. */
-export function isExcused({ keptOutUntil, isInMaintenance }: PoolRecord): boolean {
+export function isPoolExcused({ keptOutUntil, isInMaintenance }: PoolRecord): boolean {
   return keptOutUntil === NO_END || isInMaintenance
 }
 
 /** When something that has fallen begins to get its clients back. */
-export function returnsAt(memory: EndpointMemory = STEADY): LivedTime {
+export function returnsAt(memory: EndpointMemory = STEADY_MEMORY): LivedTime {
   return memory.verdict === TargetState.down ? NO_END : returnedAt(memory)
 }
 
 /** Copies an episode with another memory. It leaves out what `followEpisode` keeps on the object for this process alone. */
-export function copyEpisode<Memory>({ reaction, percent, isEarly }: Episode, memory: Memory): Episode<Memory> {
+export function copyEpisode<Memory>(
+  { reaction, percent, isEarly }: UnreliableEpisode,
+  memory: Memory,
+): UnreliableEpisode<Memory> {
   return { memory, reaction, percent, isEarly }
 }
 
 /** Whether the scores find the pool unreliable now. */
-export function isOpen(episode: Episode | undefined): boolean {
+export function isEpisodeOpen(episode: UnreliableEpisode | undefined): boolean {
   return episode?.memory.verdict === TargetState.down
 }
 
 /** Whether only quick samples have found it unreliable, which may be a mere burst. */
-export function isEarly(episode: Episode | undefined): boolean {
+export function isEpisodeEarly(episode: UnreliableEpisode | undefined): boolean {
   return episode?.isEarly === true
 }
 
 /** The percentage of failed probes for which a pool is avoided now. By default, only if that is confirmed. */
 export function avoidedFor(
-  episode: Episode | undefined,
+  episode: UnreliableEpisode | undefined,
   verdicts: 'early' | 'confirmed' = 'confirmed',
 ): number | undefined {
-  if (verdicts === 'confirmed' && isEarly(episode)) return undefined
-  return isOpen(episode) && episode?.reaction === 'avoided' ? episode.percent : undefined
+  if (verdicts === 'confirmed' && isEpisodeEarly(episode)) return undefined
+  return isEpisodeOpen(episode) && episode?.reaction === 'avoided' ? episode.percent : undefined
 }

@@ -46,7 +46,7 @@ function save(records, now = 0) {
 }
 
 function fromSource(configuration) {
-  const endpoints = configuration.endpoints.map((one) => ({ ...one, endpoint: { ...one.endpoint, source: 'k8s' } }))
+  const endpoints = configuration.endpoints.map((row) => ({ ...row, endpoint: { ...row.endpoint, source: 'k8s' } }))
   return { ...configuration, endpoints }
 }
 

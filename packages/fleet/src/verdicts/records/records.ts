@@ -1,13 +1,13 @@
-import { FAMILIES, treeOf } from '@windrose/guarantees'
+import { FAMILIES, serviceTree } from '@windrose/guarantees'
 import { type EndpointMemory, isForgotten, NO_MEMORY } from '@windrose/health'
 import type { Family, Service } from '@windrose/steering'
 import type { LivedTime } from '@windrose/system'
 import { formatPoolId, isPoolReference, poolOfId } from '@windrose/text'
 import type { IndexedConfiguration } from '../../table/endpoint-index.ts'
-import { type EndpointRecord, newEndpoint, type RememberedVerdicts } from './endpoint-record.ts'
+import { createEndpointRecord, type EndpointRecord, type RememberedVerdicts } from './endpoint-record.ts'
 import { findFormerIds } from './former-ids.ts'
-import { type Move, NO_MOVE } from './move.ts'
-import { copyEpisode, familyKey, newPool, type PoolRecord } from './pool-record.ts'
+import { type ClientMove, NO_MOVE } from './move.ts'
+import { copyEpisode, createPoolRecord, familyKey, type PoolRecord } from './pool-record.ts'
 
 type Configured = IndexedConfiguration['endpoints'][number]
 
@@ -22,7 +22,7 @@ type Configured = IndexedConfiguration['endpoints'][number]
  *   an address moves to a pool that has no falls        it brings those of its former pool along
  *   a pool is removed                                   nothing is kept
  */
-export class Records {
+export class HealthRecords {
   /** The verdicts of endpoints that have left the configuration, by id. */
   readonly removed: Map<string, RememberedVerdicts> = new Map()
   readonly #endpoints = new Map<string, EndpointRecord>()
@@ -67,17 +67,17 @@ export class Records {
 
   /** The pools of a service, and those of its nested services. */
   poolsOf(service: Service): readonly PoolRecord[] {
-    return treeOf(service).flatMap((one) => ownSites(one).flatMap((site) => this.poolAt(one, site) ?? []))
+    return serviceTree(service).flatMap((nested) => ownSites(nested).flatMap((site) => this.poolAt(nested, site) ?? []))
   }
 
   /** The last move of a place, which is the id of an endpoint or a `familyKey`. Undefined if there is no such place. */
-  moveOf(place: string): Move | undefined {
+  moveOf(place: string): ClientMove | undefined {
     const [name, family] = splitFamilyKey(place)
     return (this.find(place) ?? (family && this.#pools.get(name)?.[family]))?.move
   }
 
   /** Stores the move of a place. Does nothing if there is no such place. */
-  setMove(place: string, move: Move): void {
+  setMove(place: string, move: ClientMove): void {
     const [name, family] = splitFamilyKey(place)
     const machine = this.find(place)
     const pool = this.#pools.get(name)
@@ -87,7 +87,7 @@ export class Records {
   }
 
   /** All places whose clients have ever moved. */
-  *moves(): Generator<readonly [string, Move]> {
+  *moves(): Generator<readonly [string, ClientMove]> {
     for (const { id, move } of this.#rows) if (move !== NO_MOVE) yield [id, move]
     for (const pool of this.#pools.values())
       for (const family of FAMILIES)
@@ -109,7 +109,7 @@ export class Records {
     for (const service of configuration.services) {
       for (const site of ownSites(service)) {
         const name = poolName(service, site)
-        pools.set(name, this.#pools.get(name) ?? newPool(name, site))
+        pools.set(name, this.#pools.get(name) ?? createPoolRecord(name, site))
       }
     }
     const known = this.#pools
@@ -145,11 +145,11 @@ export class Records {
   ): void {
     this.#configuration = configuration
     this.#rows.length = configuration.endpoints.length
-    for (const one of are)
-      this.#rows[one.endpoint.index] =
-        this.find(one.endpoint.id) ?? this.#add(one, this.find(former.get(one.endpoint.id) ?? ''))
+    for (const configured of are)
+      this.#rows[configured.endpoint.index] =
+        this.find(configured.endpoint.id) ?? this.#add(configured, this.find(former.get(configured.endpoint.id) ?? ''))
     const staying = new Set(are.map(({ endpoint }) => endpoint.id))
-    for (const one of were) if (!staying.has(one.endpoint.id)) this.#remove(one)
+    for (const configured of were) if (!staying.has(configured.endpoint.id)) this.#remove(configured)
     // In some networks, addresses change every minute.
     if (this.removed.size > this.#rows.length + REMOVED_MAX) this.removed.clear()
   }
@@ -159,8 +159,8 @@ export class Records {
     const { id, source } = endpoint
     const pool = this.poolAt(services[service]!, sites[site]!.name)!
     const recall = (): EndpointRecord =>
-      former ? { ...former, id, pool } : newEndpoint(endpoint, pool, this.removed.get(id))
-    const record = source === undefined ? recall() : newEndpoint(endpoint, pool)
+      former ? { ...former, id, pool } : createEndpointRecord(endpoint, pool, this.removed.get(id))
+    const record = source === undefined ? recall() : createEndpointRecord(endpoint, pool)
     this.removed.delete(id)
     this.#endpoints.set(id, record)
     return record
@@ -181,7 +181,7 @@ export function hasFalls({ ipv4, ipv6 }: PoolRecord): boolean {
 
 function splitFamilyKey(key: string): readonly [pool: string, family: Family | undefined] {
   const [pool, family] = key.split(' ')
-  return [pool!, FAMILIES.find((one) => one === family)]
+  return [pool!, FAMILIES.find((known) => known === family)]
 }
 
 /** The service `web/fra` stands for a pool of `web` that another service uses. */

@@ -1,11 +1,11 @@
 import { FAMILIES } from '@windrose/guarantees'
-import { loadMemory, NO_MEMORY, type SavedMemory, saveMemory } from '@windrose/health'
+import { loadEndpointMemory, NO_MEMORY, type SavedMemory, saveEndpointMemory } from '@windrose/health'
 import { addMs, elapsedMs, type LivedTime } from '@windrose/system'
 import type { IndexedConfiguration } from '../../table/endpoint-index.ts'
 import { type EndpointRecord, type RememberedVerdicts, setMemory } from './endpoint-record.ts'
-import { type Move, onClock, Shed } from './move.ts'
-import { copyEpisode, type Episode, familyKey, GLOBAL, type PoolRecord, UNSCHEDULED } from './pool-record.ts'
-import { Records } from './records.ts'
+import { type ClientMove, Shed, shiftMove } from './move.ts'
+import { copyEpisode, familyKey, GLOBAL, type PoolRecord, UNSCHEDULED, type UnreliableEpisode } from './pool-record.ts'
+import { HealthRecords } from './records.ts'
 
 /**
  * The records in the state file. The first step of a
@@ -25,9 +25,9 @@ export interface SavedRecords {
   readonly pools: Record<string, Record<string, SavedMemory>>
   readonly unreliable: {
     /** By `service/site family`. */
-    readonly pools: Record<string, Episode<SavedMemory>>
+    readonly pools: Record<string, UnreliableEpisode<SavedMemory>>
     /** By the same, or by the id of a machine. */
-    readonly moves: Record<string, Move>
+    readonly moves: Record<string, ClientMove>
     /** By id: the milliseconds until `scoreExcusedUntil`. */
     readonly excused: Record<string, number>
   }
@@ -37,8 +37,8 @@ export interface SavedRecords {
 export type RestoredRecords = { readonly [Section in keyof SavedRecords]?: SavedRecords[Section] | undefined }
 
 /** Converts the records for the state file. It yields after about a millisecond of work, and the records may change in between. */
-export function* saveRecords(records: Records, now: LivedTime): Generator<void, SavedRecords> {
-  const moves = Object.fromEntries([...records.moves()].map(([place, move]) => [place, onClock(move, -now)]))
+export function* saveRecords(records: HealthRecords, now: LivedTime): Generator<void, SavedRecords> {
+  const moves = Object.fromEntries([...records.moves()].map(([place, move]) => [place, shiftMove(move, -now)]))
   const unreliable = { pools: {}, excused: {}, moves }
   const saved: SavedRecords = {
     verdicts: {},
@@ -67,8 +67,8 @@ export function* saveRecords(records: Records, now: LivedTime): Generator<void, 
 }
 
 function saveVerdicts(id: string, { memory, views }: RememberedVerdicts, saved: SavedRecords, now: LivedTime): void {
-  if (memory !== NO_MEMORY) partOf(saved.verdicts, GLOBAL)[id] = saveMemory(memory, now)
-  for (const [view, one] of views ?? []) partOf(saved.verdicts, view)[id] = saveMemory(one, now)
+  if (memory !== NO_MEMORY) partOf(saved.verdicts, GLOBAL)[id] = saveEndpointMemory(memory, now)
+  for (const [view, viewMemory] of views ?? []) partOf(saved.verdicts, view)[id] = saveEndpointMemory(viewMemory, now)
 }
 
 function saveEndpoint(record: EndpointRecord, saved: SavedRecords, now: LivedTime): void {
@@ -89,9 +89,9 @@ function savePool(pool: PoolRecord, saved: SavedRecords, now: LivedTime): void {
   for (const family of FAMILIES) {
     const { falls = [], episode } = pool[family]
     for (const [view, memory] of falls)
-      partOf(saved.pools, pool.name)[`${family} ${view}`.trimEnd()] = saveMemory(memory, now)
+      partOf(saved.pools, pool.name)[`${family} ${view}`.trimEnd()] = saveEndpointMemory(memory, now)
     if (episode === undefined) continue
-    saved.unreliable.pools[familyKey(pool, family)] = copyEpisode(episode, saveMemory(episode.memory, now))
+    saved.unreliable.pools[familyKey(pool, family)] = copyEpisode(episode, saveEndpointMemory(episode.memory, now))
   }
 }
 
@@ -102,13 +102,17 @@ function partOf<T>(section: Record<string, Record<string, T>>, key: string): Rec
 }
 
 /** Makes the records of a configuration from those in the state file. */
-export function loadRecords(configuration: IndexedConfiguration, saved: RestoredRecords, now: LivedTime): Records {
+export function loadRecords(
+  configuration: IndexedConfiguration,
+  saved: RestoredRecords,
+  now: LivedTime,
+): HealthRecords {
   const { verdicts = {}, newcomers = {}, absent = [], keeping = [], unreliable, pools } = saved
-  const records = new Records(configuration)
+  const records = new HealthRecords(configuration)
   for (const [view, memories] of Object.entries(verdicts)) {
     for (const [id, memory] of Object.entries(memories)) {
       const known = records.find(id) ?? records.removed.get(id) ?? { memory: NO_MEMORY, views: undefined }
-      setMemory(known, view, loadMemory(memory, now))
+      setMemory(known, view, loadEndpointMemory(memory, now))
       if (!('id' in known)) records.removed.set(id, known)
     }
   }
@@ -122,7 +126,7 @@ export function loadRecords(configuration: IndexedConfiguration, saved: Restored
     set(id, { scoreExcusedUntil: addMs(now, leftMs) })
   for (const pool of records.pools.values()) loadPool(pool, { pools, unreliable }, now)
   for (const [place, move] of Object.entries(unreliable?.moves ?? {})) {
-    records.setMove(place, onClock(move, now))
+    records.setMove(place, shiftMove(move, now))
     set(place, { isLeftOut: move.to === Shed.all })
   }
   return records
@@ -132,10 +136,11 @@ function loadPool(pool: PoolRecord, { pools, unreliable }: RestoredRecords, now:
   for (const family of FAMILIES) {
     const falls = Object.entries(pools?.[pool.name] ?? {})
       .filter(([key]) => key.startsWith(family))
-      .map(([key, memory]) => [key.slice(family.length + 1), loadMemory(memory, now)] as const)
+      .map(([key, memory]) => [key.slice(family.length + 1), loadEndpointMemory(memory, now)] as const)
     if (falls.length > 0) pool[family] = { ...pool[family], falls: new Map(falls) }
     const episode = unreliable?.pools[familyKey(pool, family)]
-    if (episode) pool[family] = { ...pool[family], episode: { ...episode, memory: loadMemory(episode.memory, now) } }
+    if (episode)
+      pool[family] = { ...pool[family], episode: { ...episode, memory: loadEndpointMemory(episode.memory, now) } }
   }
 }
 

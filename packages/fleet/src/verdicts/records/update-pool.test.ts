@@ -2,17 +2,17 @@ import { TargetState } from '@windrose/health'
 import { FORCED_DOWN, setHealth } from '@windrose/steering'
 import { NO_END } from '@windrose/system'
 import { fixture } from '../../../../steering/src/testing/fixtures.ts'
-import { newEndpoint } from './endpoint-record.ts'
-import { isExcused, newPool } from './pool-record.ts'
+import { createEndpointRecord } from './endpoint-record.ts'
+import { createPoolRecord, isPoolExcused } from './pool-record.ts'
 import { updatePool } from './update-pool.ts'
 
 /** The record after each list of verdicts. They are a second apart, from 1000 on. */
 function play(lists, { minHealthy, change = () => {} } = {}) {
-  const record = newPool('web/fra', 'fra')
+  const record = createPoolRecord('web/fra', 'fra')
   return lists.map((fra, i) => {
     const { service, health } = fixture({ fra })
     const pool = { ...service.pools[0], minHealthy }
-    const rows = pool.endpoints.map((endpoint) => newEndpoint(endpoint, record))
+    const rows = pool.endpoints.map((endpoint) => createEndpointRecord(endpoint, record))
     change(rows, i, health)
     updatePool(
       record,
@@ -59,7 +59,7 @@ test.each([
   ['it is empty', [], {}, 0, false],
 ])('whether a pool is excused if %s', (_, fra, fields, count, expected) => {
   const change = (rows) => rows.slice(0, count).map((row) => Object.assign(row, fields))
-  expect(isExcused(play([fra], { change })[0])).toBe(expected)
+  expect(isPoolExcused(play([fra], { change })[0])).toBe(expected)
 })
 
 test('a pool remembers that an operator has ended its service, until it serves again', () => {

@@ -1,5 +1,5 @@
 import { FAMILIES } from '@windrose/guarantees'
-import { isUpState, remember, TargetState } from '@windrose/health'
+import { isUpState, TargetState, updateMemory } from '@windrose/health'
 import type { EndpointHealth } from '@windrose/steering'
 import {
   allSteps,
@@ -12,15 +12,22 @@ import {
   isOnHold,
   isWorking,
   poolFailure,
-  presentState,
+  presentPoolState,
   type Service,
 } from '@windrose/steering'
 import { type LivedTime, NO_END, trueUntil } from '@windrose/system'
 import { type EndpointRecord, isInMaintenance } from './endpoint-record.ts'
-import { type FamilyRecord, failureOf, GLOBAL, type PoolRecord, STEADY, UNSEEN_FAMILY } from './pool-record.ts'
+import {
+  type FamilyRecord,
+  familyFailure,
+  GLOBAL,
+  type PoolRecord,
+  STEADY_MEMORY,
+  UNSEEN_FAMILY,
+} from './pool-record.ts'
 
 /** One pool, after its endpoints were written. */
-export interface PoolSight {
+export interface PoolSnapshot {
   readonly service: Service
   readonly position: number
   readonly health: HealthTable
@@ -29,33 +36,34 @@ export interface PoolSight {
   readonly now: LivedTime
 }
 
-type PresentState = ReturnType<typeof presentState>
+type PresentState = ReturnType<typeof presentPoolState>
 
 /** Decides whether a pool has failed, has served, and is excused. `isFirst` is true in the first step of a configuration. */
-export function updatePool(record: PoolRecord, sight: PoolSight, isFirst: boolean): void {
-  const { service, position, health, rows, now } = sight
+export function updatePool(record: PoolRecord, snapshot: PoolSnapshot, isFirst: boolean): void {
+  const { service, position, health, rows, now } = snapshot
   const pool = service.pools[position]!
-  const present = FAMILIES.map((family) => presentState({ service, family, view: 0, health }, position))
-  for (const [i, family] of FAMILIES.entries()) record[family] = nextFamily(record[family], present[i], family, sight)
+  const present = FAMILIES.map((family) => presentPoolState({ service, family, view: 0, health }, position))
+  for (const [i, family] of FAMILIES.entries())
+    record[family] = nextFamily(record[family], present[i], family, snapshot)
 
   const families = [record.ipv4, record.ipv6]
-  const failure = poolFailure(pool, families.map(failureOf))
+  const failure = poolFailure(pool, families.map(familyFailure))
   record.failure = failure === 'small' && (isFirst || record.failure === 'undersized') ? 'undersized' : failure
-  const isUnknown = present.every((one) => one === undefined) || families.some(({ state }) => state === 'open')
+  const isUnknown = present.every((state) => state === undefined) || families.some(({ state }) => state === 'open')
   record.unknownUntil = trueUntil(isUnknown, record.unknownUntil, now)
 
   const weighted = pool.endpoints.filter(({ weight }) => weight > 0)
-  const isKeptOut = isAll(weighted, ({ index }) => rows[index]!.keptOutUntil === NO_END)
+  const isKeptOut = isNonEmptyAndEvery(weighted, ({ index }) => rows[index]!.keptOutUntil === NO_END)
   record.keptOutUntil = trueUntil(isKeptOut, record.keptOutUntil, now)
   const dead = weighted.filter(({ index }) => healthOf(health, index).state === 'down')
-  record.isInMaintenance = isAll(dead, ({ index }) => isInMaintenance(rows[index]!))
+  record.isInMaintenance = isNonEmptyAndEvery(dead, ({ index }) => isInMaintenance(rows[index]!))
 }
 
-function nextFamily(before: FamilyRecord, present: PresentState, family: Family, sight: PoolSight): FamilyRecord {
-  const { health, rows, now } = sight
-  const candidates = candidatesOf(sight, family)
+function nextFamily(before: FamilyRecord, present: PresentState, family: Family, snapshot: PoolSnapshot): FamilyRecord {
+  const { health, rows, now } = snapshot
+  const candidates = candidatesOf(snapshot, family)
   if (candidates.length === 0 && before.state === 'empty') return before
-  const hasOnlyOther = candidates.length === 0 && sight.service.pools[sight.position]!.endpoints.length > 0
+  const hasOnlyOther = candidates.length === 0 && snapshot.service.pools[snapshot.position]!.endpoints.length > 0
   if (hasOnlyOther && before === UNSEEN_FAMILY) return NEVER_LISTED
   const cells = candidates.map(({ index }) => healthOf(health, index))
   const best = bestOf(cells)
@@ -84,40 +92,44 @@ function nextState(before: FamilyRecord, present: PresentState, best: FamilyReco
 
 function bestOf(cells: readonly EndpointHealth[]): FamilyRecord['best'] {
   if (cells.some(isWorking)) return 'alive'
-  return isAll(cells, isNeverUp) ? 'never up' : 'not up'
+  return isNonEmptyAndEvery(cells, isNeverUp) ? 'never up' : 'not up'
 }
 
 /** Counts a fall or a recovery in each view. Returns the endpoints whose cells may change by that. */
-export function countFalls(record: PoolRecord, sight: PoolSight, hasManualFailback: boolean): readonly Endpoint[] {
-  const { service, position, health, now } = sight
-  const isHarmless = hasManualFailback && !mayHaveLostClients(sight)
+export function countFalls(
+  record: PoolRecord,
+  snapshot: PoolSnapshot,
+  hasManualFailback: boolean,
+): readonly Endpoint[] {
+  const { service, position, health, now } = snapshot
+  const isHarmless = hasManualFailback && !mayHaveLostClients(snapshot)
   return FAMILIES.flatMap((family) => {
     const before = record[family]
     for (const [view, name] of [GLOBAL, ...health.vantages].entries()) {
       const { falls } = record[family]
-      const state = presentState({ service, family, view, health }, position)
-      const memory = falls?.get(name) ?? STEADY
+      const state = presentPoolState({ service, family, view, health }, position)
+      const memory = falls?.get(name) ?? STEADY_MEMORY
       const result = state === 'ok' ? TargetState.up : TargetState.down
       if (state === undefined || result === memory.verdict || (isHarmless && view === 0 && state !== 'ok')) continue
-      record[family] = { ...before, falls: new Map(falls).set(name, remember(memory, result, now)) }
+      record[family] = { ...before, falls: new Map(falls).set(name, updateMemory(memory, result, now)) }
     }
-    return record[family] === before ? [] : candidatesOf(sight, family)
+    return record[family] === before ? [] : candidatesOf(snapshot, family)
   })
 }
 
 /** Whether a pool with manual failback may have lost clients. If a later tier had taken them, it would be held. */
-function mayHaveLostClients({ service: { pools, steps }, position, health }: PoolSight): boolean {
+function mayHaveLostClients({ service: { pools, steps }, position, health }: PoolSnapshot): boolean {
   if (pools[position]!.endpoints.some(({ index }) => isOnHold(healthOf(health, index)))) return true
   const tiers = allSteps(steps).flatMap((step) => (step.kind === 'failover' ? step.tiers : []))
   return tiers.some((tier) => tier.length > 1 && tier.includes(position))
 }
 
-function candidatesOf({ service, position }: PoolSight, family: Family): readonly Endpoint[] {
+function candidatesOf({ service, position }: PoolSnapshot, family: Family): readonly Endpoint[] {
   return service.pools[position]!.endpoints.filter((endpoint) => isCandidate(endpoint, family))
 }
 
 /** Unlike `every`, this is false for an empty list. */
-function isAll<T>(some: readonly T[], holds: (one: T) => boolean): boolean {
+function isNonEmptyAndEvery<T>(some: readonly T[], holds: (element: T) => boolean): boolean {
   return some.length > 0 && some.every(holds)
 }
 

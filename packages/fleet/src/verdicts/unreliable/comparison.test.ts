@@ -1,5 +1,5 @@
 import { NO_MOVE, Shed } from '../records/move.ts'
-import { Comparison, Suspicion } from './comparison.ts'
+import { OutlierComparison, Suspicion } from './comparison.ts'
 
 const STEPS = Object.values(Shed)
 const NOBODY = []
@@ -7,14 +7,14 @@ const NOBODY = []
 /** One sample at each of three vantages. A list gives each its own share. */
 function reading(shares) {
   const all = Array.isArray(shares) ? shares : [shares, shares, shares]
-  const share = all.reduce((sum, one) => sum + one / all.length, 0)
-  const byVantage = new Map(all.map((one, i) => [`${i}`, { count: 1, failures: one, share: one }]))
+  const share = all.reduce((sum, failed) => sum + failed / all.length, 0)
+  const byVantage = new Map(all.map((failed, i) => [`${i}`, { count: 1, failures: failed, share: failed }]))
   return { byVantage, share, isFailing: share > 0, isEmpty: shares === NOBODY }
 }
 
 /** `play` gives each second the shares of the place and its substitute, by the part that is shed. It returns `second:shed` of each move. */
 function open(always = {}) {
-  const comparison = new Comparison()
+  const comparison = new OutlierComparison()
   let move = NO_MOVE
   let now = 0
   return function play(seconds, sharesAt, more = {}) {
@@ -32,8 +32,8 @@ function open(always = {}) {
     return moves
   }
 }
-const sheds = (moves) => moves.map((one) => Number(one.split(':')[1]))
-const minutes = (moves) => moves.map((one) => Math.floor(Number.parseInt(one, 10) / 60))
+const sheds = (moves) => moves.map((move) => Number(move.split(':')[1]))
+const minutes = (moves) => moves.map((move) => Math.floor(Number.parseInt(move, 10) / 60))
 const SCORED = { suspicion: Suspicion.confirmed, hasRecovered: false }
 
 test.each([

@@ -1,7 +1,7 @@
 import { PASSES_FOR_A_FAILURE } from '@windrose/health'
 import { addMs, elapsedMs, type LivedTime } from '@windrose/system'
-import type { Reading } from '../../votes/samples/recent-samples.ts'
-import { type Backoff, backoffAt, type Move, Shed } from '../records/move.ts'
+import type { SampleSummary } from '../../votes/samples/recent-samples.ts'
+import { type Backoff, backoffAt, type ClientMove, Shed } from '../records/move.ts'
 
 /**
  * Outlier ejection for a place, which is a pool or one machine of a pool (C13). A place can pass enough probes to stay up, and still
@@ -20,7 +20,7 @@ import { type Backoff, backoffAt, type Move, Shed } from '../records/move.ts'
  * a full one. A move that is soon taken back starts a backoff: that state is not tried again for a time that grows to an hour, unless the
  * present one fails more than it did. See docs/decisions/a-move-must-help.md.
  */
-export class Comparison {
+export class OutlierComparison {
   readonly #leaving = new Map<string, number>()
   readonly #returning = new Map<string, number>()
   #serial = 0
@@ -32,19 +32,19 @@ export class Comparison {
   #at: LivedTime | undefined
 
   /** Takes the samples since the last call. Returns the next move, or the last one if the clients stay. */
-  step(last: Move, evidence: Evidence): Move {
+  step(last: ClientMove, evidence: ComparisonEvidence): ClientMove {
     const { taker, steps, lost, now } = evidence
     if (last.serial !== this.#serial) this.#restart(last)
-    const nearer = steps.findLast((one) => one < last.to) ?? Shed.none
+    const nearer = steps.findLast((step) => step < last.to) ?? Shed.none
     const fallback = this.#fallback
-    this.#fallback = taker.share > MARGIN && last.to > last.from && isWatched(last, evidence) ? nearer : undefined
+    this.#fallback = taker.share > MARGIN && last.to > last.from && isMoveWatched(last, evidence) ? nearer : undefined
     if (taker.isEmpty && lost !== last.lost && fallback !== undefined) return moveTo(fallback, last, 1, now)
     // The shed clients now get a pool that must not serve beside this one.
-    if (!taker.isEmpty && !steps.includes(last.to)) return recall(last, now)
+    if (!taker.isEmpty && !steps.includes(last.to)) return returnClients(last, now)
     return this.#compare(last, nearer, evidence)
   }
 
-  #compare(last: Move, nearer: Shed, evidence: Evidence): Move {
+  #compare(last: ClientMove, nearer: Shed, evidence: ComparisonEvidence): ClientMove {
     const { own, lost, now } = evidence
     const move = last.lost === lost ? last : { ...last, backoffs: [], lost }
     const further = stepFurther(move, evidence)
@@ -57,7 +57,7 @@ export class Comparison {
     if (move.to === Shed.none) return last
     if (isMostlyFull(this.#returning, evidence.taker)) return moveTo(nearer, move, cost, now)
     if (backoffAt(move, Shed.none, now) === undefined)
-      return isSettled && evidence.hasRecovered ? { ...recall(move, now), isRecovery: true } : last
+      return isSettled && evidence.hasRecovered ? { ...returnClients(move, now), isRecovery: true } : last
     // A fault that shows without clients is no overload. Probes will show its end, so the return needs no backoff.
     const backoffs = move.backoffs.filter(({ shed }) => shed !== Shed.none)
     return isWorse && move.to === Shed.all ? { ...move, serial: move.serial + 1, backoffs } : last
@@ -67,7 +67,11 @@ export class Comparison {
    * Adds the new samples to the cumulative sums. Either side goes on failing for a while after clients were told to leave it. That is no
    * reason for a second step.
    */
-  #addSamples(move: Move, { further, nearer }: Record<'further' | 'nearer', Shed>, evidence: Evidence): void {
+  #addSamples(
+    move: ClientMove,
+    { further, nearer }: Record<'further' | 'nearer', Shed>,
+    evidence: ComparisonEvidence,
+  ): void {
     const { settleMs, now } = evidence
     const ageMs = elapsedMs(move.at, now)
     const hasLeft = move.to > move.from
@@ -80,7 +84,7 @@ export class Comparison {
     else this.#addLeaving((away?.cost ?? 0) / (1 - move.to), hasVerdict, evidence)
   }
 
-  #restart({ serial }: Move): void {
+  #restart({ serial }: ClientMove): void {
     this.#serial = serial
     this.#fallback = undefined
     this.#stay = { lostMs: 0, ms: 0 }
@@ -89,7 +93,7 @@ export class Comparison {
   }
 
   /** Returns what the present state costs. Loads are unknown, so a busy substitute is taken to have as many clients as this place. */
-  #measure({ to }: Move, isSettled: boolean, { own, taker, isTakerBusy, now }: Evidence): number {
+  #measure({ to }: ClientMove, isSettled: boolean, { own, taker, isTakerBusy, now }: ComparisonEvidence): number {
     const share = (1 - to) * own.share + (to === Shed.none ? 0 : (to + Number(isTakerBusy)) * taker.share)
     const ms = isSettled ? elapsedMs(this.#at ?? now, now) : 0
     this.#at = now
@@ -101,13 +105,13 @@ export class Comparison {
    * Whether a new verdict of the scores is reason to move. A score is a cumulative sum too, without the substitute. So each new verdict is
    * proof enough once, while the place fails.
    */
-  #takeVerdict({ own, suspicion }: Evidence): boolean {
+  #takeVerdict({ own, suspicion }: ComparisonEvidence): boolean {
     const isNew = suspicion > this.#suspicion && own.isFailing && own.share > MARGIN
     if (isNew || suspicion < this.#suspicion) this.#suspicion = suspicion
     return isNew
   }
 
-  #addLeaving(cost: number, hasVerdict: boolean, { own, substitute, isSubstituteSuspect }: Evidence): void {
+  #addLeaving(cost: number, hasVerdict: boolean, { own, substitute, isSubstituteSuspect }: ComparisonEvidence): void {
     for (const [vantage, { count, failures }] of own.byVantage) {
       const theirs = CLEARLY * shareAt(substitute, vantage)
       const isProven = hasVerdict && cost < MARGIN && !isSubstituteSuspect && theirs <= own.share
@@ -115,7 +119,7 @@ export class Comparison {
     }
   }
 
-  #addReturning(cost: number, { own, taker, isTakerBusy }: Evidence): void {
+  #addReturning(cost: number, { own, taker, isTakerBusy }: ComparisonEvidence): void {
     for (const [vantage, { count, failures }] of taker.byVantage) {
       const atHome = Math.max(cost + MARGIN / 2, shareAt(own, vantage))
       add(this.#returning, vantage, (isTakerBusy ? 2 : 1) * failures - count * atHome)
@@ -129,13 +133,13 @@ export const Suspicion = { none: 0, early: 1, confirmed: 2 } as const
 export type Suspicion = (typeof Suspicion)[keyof typeof Suspicion]
 
 /** What an `OutlierComparison` knows of a place and its substitute at one step. */
-export interface Evidence extends Pick<Move, 'lost'> {
+export interface ComparisonEvidence extends Pick<ClientMove, 'lost'> {
   readonly suspicion: Suspicion
   readonly hasRecovered: boolean
-  readonly own: Reading
+  readonly own: SampleSummary
   /** Where its clients would end up, and where those are that have left. These differ while a neighbour fails too. */
-  readonly substitute: Reading
-  readonly taker: Reading
+  readonly substitute: SampleSummary
+  readonly taker: SampleSummary
   readonly isSubstituteSuspect: boolean
   /** Whether the taker has clients of its own, which its overload harms too. */
   readonly isTakerBusy: boolean
@@ -148,17 +152,20 @@ export interface Evidence extends Pick<Move, 'lost'> {
 }
 
 /** Whether the last move is so recent that the opposite one would take it back. */
-export function isRecent({ at }: Move, now: LivedTime): boolean {
+export function isRecentMove({ at }: ClientMove, now: LivedTime): boolean {
   return elapsedMs(at, now) < RECENT_MS
 }
 
 /** Whether a move is so fresh that it is the likely cause of new failures. */
-export function isWatched({ at }: Move, { settleMs, now }: Pick<Evidence, 'settleMs' | 'now'>): boolean {
+export function isMoveWatched(
+  { at }: ClientMove,
+  { settleMs, now }: Pick<ComparisonEvidence, 'settleMs' | 'now'>,
+): boolean {
   return elapsedMs(at, now) < settleMs + WATCH_MS
 }
 
 /** Gives a place all its clients back, without a verdict on the last move. */
-export function recall(move: Move, now: LivedTime): Move {
+export function returnClients(move: ClientMove, now: LivedTime): ClientMove {
   return { ...move, serial: move.serial + 1, from: move.to, to: Shed.none, at: now, isRecovery: false }
 }
 
@@ -166,19 +173,19 @@ export function recall(move: Move, now: LivedTime): Move {
  * The next state in which more clients leave. Half of the clients go first. All go if regular probes have confirmed the fault, and a
  * relapse goes back to what has worked.
  */
-function stepFurther(move: Move, { steps, suspicion, now }: Evidence): Shed {
-  const isRelapse = move.isRecovery && isRecent(move, now)
+function stepFurther(move: ClientMove, { steps, suspicion, now }: ComparisonEvidence): Shed {
+  const isRelapse = move.isRecovery && isRecentMove(move, now)
   const aim = isRelapse ? move.from : suspicion === Suspicion.confirmed ? Shed.all : Shed.half
-  const further = steps.filter((one) => one > move.to)
-  const barred = further.findIndex((one) => one > aim || (rememberedBackoff(move, one, now)?.cost ?? 0) > MARGIN)
+  const further = steps.filter((step) => step > move.to)
+  const barred = further.findIndex((step) => step > aim || (rememberedBackoff(move, step, now)?.cost ?? 0) > MARGIN)
   return barred < 0 ? Shed.all : further[Math.max(0, barred - 1)]!
 }
 
-function moveTo(to: Shed, last: Move, cost: number, now: LivedTime): Move {
-  const move = { ...recall(last, now), to }
+function moveTo(to: Shed, last: ClientMove, cost: number, now: LivedTime): ClientMove {
+  const move = { ...returnClients(last, now), to }
   const leaves = to > last.to
   const hadLeft = last.to > last.from
-  if (!isRecent(last, now) || leaves === hadLeft) return move
+  if (!isRecentMove(last, now) || leaves === hadLeft) return move
   const strikes = 1 + (rememberedBackoff(last, last.to, now)?.strikes ?? 0)
   // A substitute that has failed once may only have restarted, so it soon gets a second chance.
   const round = strikes - (to < last.to ? 2 : 1)
@@ -197,12 +204,12 @@ function costOfReturn(backoff: Backoff | undefined, awayMs: number): number {
 }
 
 /** The backoff of a state, also one that has ended. A backoff is remembered for an hour after its end, so that the next one is longer. */
-function rememberedBackoff(move: Move, shed: Shed, now: LivedTime): Backoff | undefined {
+function rememberedBackoff(move: ClientMove, shed: Shed, now: LivedTime): Backoff | undefined {
   return backoffAt(move, shed, addMs(now, -BACKOFF_MAX_MS))
 }
 
 /** The share of failed samples at a vantage. The two sides may have different vantages, as private addresses do. */
-function shareAt({ byVantage, share, isEmpty }: Reading, vantage: string): number {
+function shareAt({ byVantage, share, isEmpty }: SampleSummary, vantage: string): number {
   return isEmpty ? 1 : (byVantage.get(vantage)?.share ?? share)
 }
 
@@ -210,7 +217,7 @@ function add(sums: Map<string, number>, vantage: string, points: number): void {
   sums.set(vantage, Math.max(0, Math.min(SUM_MAX, (sums.get(vantage) ?? 0) + points)))
 }
 
-function isMostlyFull(sums: ReadonlyMap<string, number>, { byVantage }: Reading): boolean {
+function isMostlyFull(sums: ReadonlyMap<string, number>, { byVantage }: SampleSummary): boolean {
   return (
     2 *
       byVantage

@@ -4,7 +4,7 @@ import type { EndpointIndex } from '../../table/endpoint-index.ts'
 import { ProbeTally } from '../../votes/samples/probe-tally.ts'
 import type { ScoreVotes } from '../../votes/samples/score-votes.ts'
 import { type EndpointRecord, isKeptOut } from '../records/endpoint-record.ts'
-import type { Records } from '../records/records.ts'
+import type { HealthRecords } from '../records/records.ts'
 
 /**
  * Excuses the failure scores that endpoints collect during a drain. Probers know nothing of drains, and go on while an operator works. Such
@@ -19,7 +19,7 @@ export class DrainExcuses {
   #hasAny = true
   #countedAt = PROCESS_START
 
-  step(index: EndpointIndex, records: Records, votes: ScoreVotes, now: LivedTime): void {
+  step(index: EndpointIndex, records: HealthRecords, votes: ScoreVotes, now: LivedTime): void {
     for (const endpoint of votes.listSuspects('any')) {
       const record = records.of(endpoint)
       if (elapsedMs(record.keptOutUntil, now) > TRAVEL_MS || this.#disproved.get(record) === record.keptOutUntil)
@@ -32,11 +32,11 @@ export class DrainExcuses {
     this.#countedAt = now
   }
 
-  #endExcuses(index: EndpointIndex, records: Records, votes: ScoreVotes, now: LivedTime): void {
+  #endExcuses(index: EndpointIndex, records: HealthRecords, votes: ScoreVotes, now: LivedTime): void {
     for (const record of records.rows)
       if (now >= (record.scoreExcusedUntil ?? NO_END)) record.scoreExcusedUntil = undefined
     const tallies = new Map<EndpointRecord, ProbeTally>()
-    const excused = new Set(index.endpoints.filter((one) => records.of(one).scoreExcusedUntil !== undefined))
+    const excused = new Set(index.endpoints.filter((endpoint) => records.of(endpoint).scoreExcusedUntil !== undefined))
     for (const endpoint of excused) {
       const record = records.of(endpoint)
       if (isKeptOut(record)) continue

@@ -24,7 +24,7 @@ test('a move keeps its age on the clock of another server, and is heard again wh
   const index = { endpoints: [] }
   exchange.step(index)
   receive({ place: MOVE })
-  for (const one of [index, { endpoints: [] }]) exchange.step(one)
+  for (const endpointIndex of [index, { endpoints: [] }]) exchange.step(endpointIndex)
   expect(heard).toEqual(Array(2).fill({ place: { ...MOVE, at: 12_000, backoffs: [{ ...BACKOFF, until: 311_000 }] } }))
 })
 
@@ -37,7 +37,7 @@ test('a server sends nothing before its first move, and then at most 5,000 moves
   const idle = open()
   const busy = open(many)
   for (const { exchange } of [idle, busy, busy]) exchange.step({})
-  expect([idle.published, busy.published.map((one) => Object.keys(one).length)]).toEqual([[], [5000]])
+  expect([idle.published, busy.published.map((part) => Object.keys(part).length)]).toEqual([[], [5000]])
   expect(busy.published[0].p5000.to).toBe(1)
 })
 

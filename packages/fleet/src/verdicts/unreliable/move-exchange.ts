@@ -1,13 +1,13 @@
 import type { PeerEntry } from '@windrose/store'
 import { goodFields } from '../../replication/entries/foreign-data.ts'
-import type { SharedPart, Sharing } from '../../replication/entries/part-sharing.ts'
+import type { PartSharing, SharedPart } from '../../replication/entries/part-sharing.ts'
 import { readServerBody } from '../../replication/entries/server-body.ts'
 import type { EndpointIndex } from '../../table/endpoint-index.ts'
-import { MOVE, type Move, onClock } from '../records/move.ts'
-import type { Records } from '../records/records.ts'
+import { type ClientMove, MOVE, shiftMove } from '../records/move.ts'
+import type { HealthRecords } from '../records/records.ts'
 import type { UnreliablePools } from './unreliable-pools.ts'
 
-type Moves = Readonly<Record<string, Move>>
+type Moves = Readonly<Record<string, ClientMove>>
 
 /**
  * Servers tell each other the last move of each place, and take the latest one (C13). So they move together, and a new server knows
@@ -15,14 +15,14 @@ type Moves = Readonly<Record<string, Move>>
  */
 export class MoveExchange {
   readonly #part: SharedPart<Moves>
-  readonly #records: Records
+  readonly #records: HealthRecords
   readonly #pools: Pick<UnreliablePools, 'hear'>
   /** By server, on the clock of this one. */
-  readonly #heard = new Map<string, readonly (readonly [string, Move])[]>()
+  readonly #heard = new Map<string, readonly (readonly [string, ClientMove])[]>()
   #endpoints: EndpointIndex['endpoints'] | undefined
   #revision = 0
 
-  constructor(parts: Sharing, records: Records, pools: Pick<UnreliablePools, 'hear'>) {
+  constructor(parts: PartSharing, records: HealthRecords, pools: Pick<UnreliablePools, 'hear'>) {
     this.#records = records
     this.#pools = pools
     this.#part = parts.share('moves', {
@@ -49,7 +49,7 @@ export class MoveExchange {
     // The first answers of a new server cannot wait until the sender is seen to write again.
     const aheadMs = Math.max(receivedAt, since) - readServerBody(body).lived
     const entries = Object.entries(moves).slice(0, MOVES_MAX)
-    const heard = entries.map(([place, move]) => [place, onClock(move, aheadMs)] as const)
+    const heard = entries.map(([place, move]) => [place, shiftMove(move, aheadMs)] as const)
     this.#heard.set(key, heard)
     this.#pools.hear(heard)
   }

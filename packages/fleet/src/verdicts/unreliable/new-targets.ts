@@ -1,6 +1,6 @@
 import { PROBES_TO_CLEAN } from '@windrose/health'
 import type { EndpointIndex } from '../../table/endpoint-index.ts'
-import type { Members } from './pool-grades.ts'
+import type { PoolEndpoints } from './pool-grades.ts'
 
 /**
  * Knows the targets that have joined a pool while it is unreliable, with a new machine or a changed check. They start clean, which
@@ -11,7 +11,7 @@ export class NewTargets {
   #countsFrom: ReadonlyMap<string, number> | undefined
 
   /** Returns the rows of the endpoints whose scores prove nothing yet. */
-  step({ endpoints, targets }: EndpointIndex, members: Members, now: number): ReadonlySet<number> {
+  step({ endpoints, targets }: EndpointIndex, members: PoolEndpoints, now: number): ReadonlySet<number> {
     const before = this.#countsFrom
     const countsFrom = new Map<string, number>()
     const rows = new Set<number>()

@@ -1,13 +1,13 @@
 import { FAMILIES } from '@windrose/guarantees'
 import type { Endpoint, Family } from '@windrose/steering'
 import { poolOfId, serviceOfId } from '@windrose/text'
-import { familyOf } from '../../table/endpoint-index.ts'
+import { endpointFamily } from '../../table/endpoint-index.ts'
 import { episodeOf } from '../records/endpoint-record.ts'
-import { backoffAt, isShedding, Shed } from '../records/move.ts'
-import { isOpen } from '../records/pool-record.ts'
-import { MARGIN, recall } from './comparison.ts'
-import type { Look } from './look.ts'
-import { keyOf, type Members } from './pool-grades.ts'
+import { backoffAt, isPartialMove, Shed } from '../records/move.ts'
+import { isEpisodeOpen } from '../records/pool-record.ts'
+import { MARGIN, returnClients } from './comparison.ts'
+import { type PoolEndpoints, poolFamilyKey } from './pool-grades.ts'
+import type { ScoringContext } from './scoring-context.ts'
 
 /** Pools of one service that share their clients. Pools are named `service/site`. */
 export interface Overload {
@@ -42,7 +42,8 @@ export class Overloads {
   readonly #overloads = new Map<string, Overload>()
 
   constructor(saved: SavedOverloads, now: number) {
-    for (const [service, one] of Object.entries(saved)) this.#overloads.set(service, { ...one, since: now - one.since })
+    for (const [service, overload] of Object.entries(saved))
+      this.#overloads.set(service, { ...overload, since: now - overload.since })
   }
 
   get size(): number {
@@ -67,67 +68,71 @@ export class Overloads {
   }
 
   /** Call it when a pool has just fallen. It is out anyway, so only a pool that steering keeps away can relieve it. */
-  seeFall(taker: Members, look: Look): void {
-    const { records, grades, moves, read, now } = look
-    if (!mayShare(taker, look) || this.isSharing(taker[0]!)) return
+  seeFall(taker: PoolEndpoints, context: ScoringContext): void {
+    const { records, grades, moves, read, now } = context
+    if (!mayShare(taker, context) || this.isSharing(taker[0]!)) return
     const relieved = grades
       .siblings(taker)
-      .filter((one) => mayShare(one, look) && grades.isUp(one) && !grades.takesClients(one))
-      .filter((one) => !isOpen(episodeOf(records.of(one[0]!))) || read(grades.serving(one)).share < MARGIN)
-      .filter((one) => moves.hasTakenClients(taker, one) && moves.canShare(one, taker))
+      .filter((pool) => mayShare(pool, context) && grades.isUp(pool) && !grades.takesClients(pool))
+      .filter((pool) => !isEpisodeOpen(episodeOf(records.of(pool[0]!))) || read(grades.serving(pool)).share < MARGIN)
+      .filter((pool) => moves.hasTakenClients(taker, pool) && moves.canShare(pool, taker))
     if (relieved.length === 0) return
     const { pools = [], isLasting = false } = this.#overloads.get(serviceOfId(nameOf(taker))) ?? {}
-    const cause = { taker: nameOf(taker), left: nameOf(relieved[0]!), family: familyOf(taker[0]!) }
+    const cause = { taker: nameOf(taker), left: nameOf(relieved[0]!), family: endpointFamily(taker[0]!) }
     const joined = [...new Set([...pools, ...[taker, ...relieved].map(nameOf)])].sort()
     this.#overloads.set(serviceOfId(cause.taker), { ...cause, isLasting, pools: joined, since: now })
-    for (const key of [taker, ...relieved].map(([first]) => keyOf(first!)))
-      if (records.moveOf(key)!.to !== Shed.none) records.setMove(key, recall(records.moveOf(key)!, now))
+    for (const key of [taker, ...relieved].map(([first]) => poolFamilyKey(first!)))
+      if (records.moveOf(key)!.to !== Shed.none) records.setMove(key, returnClients(records.moveOf(key)!, now))
   }
 
   /** Continues and ends the sharing. `pools` has those of `keys` that exist. */
-  step(pools: ReadonlyMap<string, Members>, look: Look): void {
-    const find = (name: string): readonly Members[] =>
-      FAMILIES.map((family) => pools.get(`${name} ${family}`)).filter((one) => one !== undefined)
+  step(pools: ReadonlyMap<string, PoolEndpoints>, context: ScoringContext): void {
+    const find = (name: string): readonly PoolEndpoints[] =>
+      FAMILIES.map((family) => pools.get(`${name} ${family}`)).filter((pool) => pool !== undefined)
     for (const [service, overload] of this.#overloads) {
       const sharing = overload.pools.flatMap(find)
-      const ageMs = look.now - overload.since
+      const ageMs = context.now - overload.since
       const isAllowed =
-        sharing.every((one) => mayShare(one, look)) && overload.pools.every((one) => find(one).length > 0)
+        sharing.every((pool) => mayShare(pool, context)) && overload.pools.every((name) => find(name).length > 0)
       if (!isAllowed || (sharing.length === 0 && ageMs >= RETURN_MS)) this.#overloads.delete(service)
-      else if (sharing[0] && ageMs >= (overload.isLasting ? LASTING_MS : TRIAL_MS + look.grades.ttlMs(sharing[0])))
-        this.#overloads.set(service, { ...overload, isLasting: true, pools: [], since: look.now })
+      else if (sharing[0] && ageMs >= (overload.isLasting ? LASTING_MS : TRIAL_MS + context.grades.ttlMs(sharing[0])))
+        this.#overloads.set(service, { ...overload, isLasting: true, pools: [], since: context.now })
     }
   }
 
   save(now: number): SavedOverloads {
-    const saved = [...this.#overloads].map(([service, one]) => [
+    const saved = [...this.#overloads].map(([service, overload]) => [
       service,
-      { ...one, since: Math.round(now - one.since) },
+      { ...overload, since: Math.round(now - overload.since) },
     ])
     return Object.fromEntries(saved)
   }
 }
 
 /** A pool that sheds clients shares them too. That lasts once it has failed twice more with all of them. */
-export function sheddingOf(members: Members, takers: readonly Members[], { records, now }: Look): Overload | undefined {
-  const move = records.moveOf(keyOf(members[0]!))!
+export function sheddingOf(
+  members: PoolEndpoints,
+  takers: readonly PoolEndpoints[],
+  { records, now }: ScoringContext,
+): Overload | undefined {
+  const move = records.moveOf(poolFamilyKey(members[0]!))!
   const name = nameOf(members)
-  if (!isShedding(move) || takers.length === 0) return undefined
+  if (!isPartialMove(move) || takers.length === 0) return undefined
   const isLasting = (backoffAt(move, Shed.none, now)?.strikes ?? 0) >= 2
   const pools = [name, ...takers.map(nameOf)].sort()
-  return { taker: name, left: name, family: familyOf(members[0]!), isLasting, pools, since: move.at }
+  return { taker: name, left: name, family: endpointFamily(members[0]!), isLasting, pools, since: move.at }
 }
 
 /**
  * Whether a pool may share its clients with another. A capacity knows the load, so it wins. Manual failback holds a pool that has failed,
  * so it cannot share.
  */
-export function mayShare(pool: Members, { index, avoids }: Look): boolean {
+export function mayShare(pool: PoolEndpoints, { index, avoids }: ScoringContext): boolean {
   const { service, manualFailback } = index.configuration.endpoints[pool[0]!.index]!
   return pool.some(avoids) && !manualFailback && index.configuration.services[service]!.capacity !== true
 }
 
-function nameOf([first]: Members): string {
+function nameOf([first]: PoolEndpoints): string {
   return poolOfId(first!.id)
 }
 

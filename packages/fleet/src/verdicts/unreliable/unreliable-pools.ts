@@ -5,17 +5,17 @@ import { addMs, BEAT_MS, type LivedTime, LONG_AGO } from '@windrose/system'
 import type { EndpointIndex } from '../../table/endpoint-index.ts'
 import { RecentSamples } from '../../votes/samples/recent-samples.ts'
 import { avoidedUntil, type EndpointRecord, episodeOf } from '../records/endpoint-record.ts'
-import { isLater, type Move, Shed } from '../records/move.ts'
-import { avoidedFor, familyKey, isEarly, isOpen } from '../records/pool-record.ts'
-import type { Records } from '../records/records.ts'
-import type { Situation } from '../write-table.ts'
-import { isRecent } from './comparison.ts'
+import { type ClientMove, isLaterMove, Shed } from '../records/move.ts'
+import { avoidedFor, familyKey, isEpisodeEarly, isEpisodeOpen } from '../records/pool-record.ts'
+import type { HealthRecords } from '../records/records.ts'
+import type { VerdictInputs } from '../write-table.ts'
+import { isRecentMove } from './comparison.ts'
 import { DrainExcuses } from './drain-excuses.ts'
 import { followEpisode, reportEpisode, type UnreliablePool } from './episodes.ts'
-import { type Look, openLook } from './look.ts'
 import { Outliers } from './outliers.ts'
 import { type Overload, Overloads, type SavedOverloads, sheddingOf } from './overloads.ts'
-import type { Members } from './pool-grades.ts'
+import type { PoolEndpoints } from './pool-grades.ts'
+import { createScoringContext, type ScoringContext } from './scoring-context.ts'
 
 /**
  * Finds what is up, but fails a steady share of its probes (C8, C11, C13). Read `comparison.ts` first. Each look decides
@@ -27,13 +27,13 @@ import type { Members } from './pool-grades.ts'
  */
 export class UnreliablePools {
   readonly #samples = new RecentSamples()
-  readonly #records: Records
+  readonly #records: HealthRecords
   readonly #excuses = new DrainExcuses()
   readonly #overloads: Overloads
   /** The keys of the pools in which an endpoint has gone down since the last look. */
   readonly #fallen = new Set<string>()
   /** The moves of other servers since the last look. */
-  #heard: (readonly [string, Move])[] = []
+  #heard: (readonly [string, ClientMove])[] = []
   #outliers: Outliers | undefined
   #compared: readonly string[] = []
   #shedding: readonly Overload[] = []
@@ -47,7 +47,7 @@ export class UnreliablePools {
   #restsUntil = LONG_AGO
   #dueAt = LONG_AGO
 
-  constructor(records: Records, saved: SavedOverloads, now: LivedTime) {
+  constructor(records: HealthRecords, saved: SavedOverloads, now: LivedTime) {
     this.#records = records
     this.#overloads = new Overloads(saved, now)
   }
@@ -82,7 +82,7 @@ export class UnreliablePools {
   }
 
   /** Takes the moves of another server, by their places. Those that are later than this server's count from the next look. */
-  hear(moves: readonly (readonly [string, Move])[]): void {
+  hear(moves: readonly (readonly [string, ClientMove])[]): void {
     this.#heard = this.#heard.concat(moves.filter(([key, move]) => this.#isNews(key, move)))
     if (this.#heard.length > 0) this.#dueAt = LONG_AGO
   }
@@ -113,27 +113,37 @@ export class UnreliablePools {
   }
 
   /** Counts the scores, about once in a beat. Returns the endpoints whose cells may have changed by that. */
-  look(index: EndpointIndex, situation: Situation): Members {
+  update(index: EndpointIndex, situation: VerdictInputs): PoolEndpoints {
     const { scores, states, now } = situation
     if (scores === undefined || now < this.#restsUntil || (now < this.#dueAt && !situation.hasEarlyVerdicts)) return []
     const records = this.#records
     const excuses = this.#excuses
     const samples = this.#samples
-    const look = openLook({ index, records, reports: scores(), global: states[0]!, excuses, samples, now })
+    const context = createScoringContext({
+      index,
+      records,
+      reports: scores(),
+      global: states[0]!,
+      excuses,
+      samples,
+      now,
+    })
     const { health } = index.table
-    const bad = [...look.votes.listSuspects('most')]
-      .map((one) => index.configuration.endpoints[one.index]!.endpoint)
-      .filter((one) => healthOf(health, one.index).state === 'up' && look.early(one) === 'unreliable')
-    this.#endpoints = new Map(bad.map(({ id, index: row }) => [id, look.votes.percentOf(row)]))
-    this.#confirmed = new Set(bad.filter((one) => look.confirmed(one, 'avoiding') === 'unreliable').map(({ id }) => id))
+    const bad = [...context.votes.listSuspects('most')]
+      .map((endpoint) => index.configuration.endpoints[endpoint.index]!.endpoint)
+      .filter((endpoint) => healthOf(health, endpoint.index).state === 'up' && context.early(endpoint) === 'unreliable')
+    this.#endpoints = new Map(bad.map(({ id, index: row }) => [id, context.votes.percentOf(row)]))
+    this.#confirmed = new Set(
+      bad.filter((endpoint) => context.confirmed(endpoint, 'avoiding') === 'unreliable').map(({ id }) => id),
+    )
     const keys = new Set([
       ...(this.#isQuiet ? [] : this.#findKnown(now)),
       ...this.#heard.map(([key]) => this.#poolKeyOf(key)),
       ...this.#overloads.keys,
-      ...bad.map((one) => keyOfRecord(records.of(one))),
+      ...bad.map((endpoint) => keyOfRecord(records.of(endpoint))),
     ])
     const isIdle = this.#isQuiet && keys.size + this.#fallen.size + this.#overloads.size === 0
-    const changed = isIdle ? [] : this.#step(keys, look)
+    const changed = isIdle ? [] : this.#step(keys, context)
     this.#isQuiet = keys.size === 0
     this.#heard = []
     this.#fallen.clear()
@@ -142,34 +152,37 @@ export class UnreliablePools {
       ...machines.map(({ pool }) => pool.name),
       ...this.#shedding.flatMap(({ pools }) => pools),
     ])
-    const reads = look.votes.reads + keys.size * READS_IN_A_POOL + index.endpoints.length / ENDPOINTS_IN_A_READ
+    const reads = context.votes.reads + keys.size * READS_IN_A_POOL + index.endpoints.length / ENDPOINTS_IN_A_READ
     this.#restsUntil = addMs(now, reads * REST_MS)
     this.#dueAt = addMs(now, BEAT_MS)
     return changed
   }
 
-  #step(keys: ReadonlySet<string>, look: Look): Members {
-    const { index, records, grades, now } = look
+  #step(keys: ReadonlySet<string>, context: ScoringContext): PoolEndpoints {
+    const { index, records, grades, now } = context
     const pools = grades.find(keys)
     this.#endUnanswered(pools)
     const before = new Map(pools.entries().map(([key, members]) => [key, this.#effectOn(members)]))
     for (const [key, move] of this.#heard)
-      if (pools.get(this.#poolKeyOf(key))?.some(look.avoids) && this.#isNews(key, move)) records.setMove(key, move)
-    const outliers = new Outliers(look, this.#outliers)
+      if (pools.get(this.#poolKeyOf(key))?.some(context.avoids) && this.#isNews(key, move)) records.setMove(key, move)
+    const outliers = new Outliers(context, this.#outliers)
     const judged = new Map(pools.values().map((members) => [members, outliers.compareMachines(members)]))
-    for (const [members, some] of judged) followEpisode(members, some, look)
-    this.#overloads.step(pools, look)
+    for (const [members, some] of judged) followEpisode(members, some, context)
+    this.#overloads.step(pools, context)
     for (const members of grades.find(this.#fallen).values())
-      if (grades.isLost(members)) this.#overloads.seeFall(members, look)
+      if (grades.isLost(members)) this.#overloads.seeFall(members, context)
     const reports = [...pools].map(([key, members]) => {
       const isSharing = this.isSharing(members[0]!)
-      const isCompared = isOpen(episodeOf(records.of(members[0]!))) || isActive(records.moveOf(key)!, now)
+      const isCompared = isEpisodeOpen(episodeOf(records.of(members[0]!))) || isActive(records.moveOf(key)!, now)
       const takers = isCompared ? outliers.comparePool(members, judged.get(members)!, isSharing) : []
-      return { pool: reportEpisode(members, takers, isSharing, look), shedding: sheddingOf(members, takers, look) }
+      return {
+        pool: reportEpisode(members, takers, isSharing, context),
+        shedding: sheddingOf(members, takers, context),
+      }
     })
     this.#pools = reports.flatMap(({ pool }) => pool ?? [])
     this.#shedding = reports.flatMap(({ shedding }) => shedding ?? [])
-    const positions = [...outliers.sampled].flat().flatMap((one) => index.endpoints[one.index]!.counting)
+    const positions = [...outliers.sampled].flat().flatMap((endpoint) => index.endpoints[endpoint.index]!.counting)
     this.#compared = [...new Set(positions)].map((position) => index.list.ids[position]!)
     this.#outliers = outliers
     const all = new Map([...pools, ...grades.find(new Set(this.#overloads.keys.filter((key) => !keys.has(key))))])
@@ -187,7 +200,7 @@ export class UnreliablePools {
   }
 
   /** Only addresses that can be answered are unreliable. `found` has them for all known pools. */
-  #endUnanswered(found: ReadonlyMap<string, Members>): void {
+  #endUnanswered(found: ReadonlyMap<string, PoolEndpoints>): void {
     for (const pool of this.#records.pools.values())
       for (const family of FAMILIES)
         if (pool[family].episode && !found.has(familyKey(pool, family)))
@@ -195,14 +208,14 @@ export class UnreliablePools {
   }
 
   /** All that cells and incidents take from here about a pool, as a text to compare. */
-  #effectOn(members: Members): string {
-    const records = members.map((one) => this.#records.of(one))
+  #effectOn(members: PoolEndpoints): string {
+    const records = members.map((endpoint) => this.#records.of(endpoint))
     const { episode, move } = records[0]!.pool[records[0]!.family]
-    return `${this.isSharing(members[0]!)} ${isEarly(episode)} ${isOpen(episode)} ${move.to} ${records.map(avoidedUntil)}`
+    return `${this.isSharing(members[0]!)} ${isEpisodeEarly(episode)} ${isEpisodeOpen(episode)} ${move.to} ${records.map(avoidedUntil)}`
   }
 
-  #isNews(key: string, move: Move): boolean {
-    return isLater(move, this.#records.moveOf(key) ?? move)
+  #isNews(key: string, move: ClientMove): boolean {
+    return isLaterMove(move, this.#records.moveOf(key) ?? move)
   }
 
   #poolKeyOf(place: string): string {
@@ -215,8 +228,8 @@ export class UnreliablePools {
   }
 }
 
-function isActive(move: Move, now: LivedTime): boolean {
-  return move.to !== Shed.none || isRecent(move, now)
+function isActive(move: ClientMove, now: LivedTime): boolean {
+  return move.to !== Shed.none || isRecentMove(move, now)
 }
 
 function keyOfRecord({ pool, family }: EndpointRecord): string {

@@ -4,7 +4,7 @@ import { ProbeTally } from './probe-tally.ts'
 function tallyOf(results) {
   const tally = new ProbeTally()
   for (const [vantage, word] of results.split(' ').entries())
-    for (const one of word) tally.addSample(`${vantage}`, one === 'x')
+    for (const letter of word) tally.addSample(`${vantage}`, letter === 'x')
   return tally
 }
 
@@ -31,7 +31,7 @@ test('the first probes of a large pool count with their failures', () => {
 test('tallies with one failure each fail together, unless many clean ones outweigh them', () => {
   const bad = Array(10).fill(tallyOf('.x..'))
   const clean = Array(50).fill(tallyOf('....'))
-  expect([bad[0], ProbeTally.join(bad), ProbeTally.join([...clean, ...bad])].map((one) => one.fails(1))).toEqual([
+  expect([bad[0], ProbeTally.join(bad), ProbeTally.join([...clean, ...bad])].map((joined) => joined.fails(1))).toEqual([
     false,
     true,
     false,

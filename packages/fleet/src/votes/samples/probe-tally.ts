@@ -21,7 +21,7 @@ export class ProbeTally {
   /** One tally of all their probes. Each pool of a large site may have too few to tell. */
   static join(tallies: readonly ProbeTally[]): ProbeTally {
     const joined = new ProbeTally()
-    const counts = tallies.flatMap((one) => [...one.#vantages])
+    const counts = tallies.flatMap((tally) => [...tally.#vantages])
     for (const [vantage, own] of Map.groupBy(counts, ([name]) => name))
       joined.#add(vantage, sumOf(own.map(([, count]) => count)))
     return joined
@@ -76,7 +76,8 @@ export class ProbeTally {
   fails(tallies: number): boolean {
     const credits = [...this.#vantages.values()].flatMap(({ credit }) => (credit < 0 ? [] : credit))
     const { size } = this.#vantages
-    const isContradicted = 2 * credits.length >= size && credits.reduce((sum, one) => sum + one, 0) >= CONTRADICTING
+    const isContradicted =
+      2 * credits.length >= size && credits.reduce((sum, credit) => sum + credit, 0) >= CONTRADICTING
     return credits.length < size && !isContradicted && this.total.failed > STRAY_FAILURES + Math.log10(tallies)
   }
 
@@ -92,7 +93,7 @@ export class ProbeTally {
 }
 
 function sumOf(counts: readonly Count[]): Count {
-  const sum = (field: keyof Count): number => counts.reduce((all, one) => all + one[field], 0)
+  const sum = (field: keyof Count): number => counts.reduce((all, count) => all + count[field], 0)
   return { probes: sum('probes'), failed: sum('failed') }
 }
 

@@ -42,7 +42,7 @@ test('whatever a process sends as its counts, the share is between 0 and 1', asy
   const count = fc.oneof(fc.jsonValue(), fc.tuple(fc.nat(20), fc.nat(20)), fc.tuple(fc.double(), fc.double()))
   await fc.assert(
     fc.property(fc.array(count), (all) => {
-      const { share } = readAfter({}, ...all.map((one) => readServerBody({ sampled: { [id]: one } })))
+      const { share } = readAfter({}, ...all.map((sampled) => readServerBody({ sampled: { [id]: sampled } })))
       return share >= 0 && share <= 1 + 1e-9
     }),
   )
@@ -56,7 +56,7 @@ function failingAt(vantages) {
   samples.update(index, reports, 0)
   samples.update(
     index,
-    reports.map((one, i) => ({ ...one, ...(i < vantages && counts(1, 1)) })),
+    reports.map((report, i) => ({ ...report, ...(i < vantages && counts(1, 1)) })),
     1000,
   )
   return samples

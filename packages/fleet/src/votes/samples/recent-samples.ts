@@ -14,7 +14,7 @@ export interface Samples {
 }
 
 /** How some endpoints do at present. */
-export interface Reading {
+export interface SampleSummary {
   readonly byVantage: ReadonlyMap<string, Samples>
   /** The mean of all vantages. */
   readonly share: number
@@ -52,12 +52,14 @@ export class RecentSamples {
    * Sums up the samples of some endpoints. Endpoints count by their weights, and each by its worst check. One that `isClean` by its rule
    * does not depend on that check.
    */
-  read(index: EndpointIndex, endpoints: readonly Endpoint[], isClean: (row: number) => boolean): Reading {
+  read(index: EndpointIndex, endpoints: readonly Endpoint[], isClean: (row: number) => boolean): SampleSummary {
     const byVantage = new Map<string, Samples>()
     let failing = 0
     for (const [vantage, reports] of this.#vantages) {
       const seen = endpoints.flatMap((endpoint) => {
-        const all = reports.flatMap((one) => this.#seriesOf(index, endpoint, one)).sort((a, b) => b.share - a.share)
+        const all = reports
+          .flatMap((report) => this.#seriesOf(index, endpoint, report))
+          .sort((a, b) => b.share - a.share)
         const series = all.length > reports.length && isClean(endpoint.index) ? all.at(-1) : all[0]
         return series === undefined ? [] : { endpoint, series }
       })
@@ -65,12 +67,12 @@ export class RecentSamples {
       if (weight === 0) continue
       const mean = (of: (series: Series) => number): number =>
         seen.reduce((sum, { endpoint, series }) => sum + endpoint.weight * of(series), 0) / weight
-      const count = mean((one) => one.count)
-      const failures = mean((one) => one.failures)
-      byVantage.set(vantage, { count, failures, share: mean((one) => one.share) })
+      const count = mean((samples) => samples.count)
+      const failures = mean((samples) => samples.failures)
+      byVantage.set(vantage, { count, failures, share: mean((samples) => samples.share) })
       if (mean(({ failedAt }) => Number(failedAt !== LONG_AGO)) >= FAILING_WEIGHT) failing++
     }
-    const share = byVantage.values().reduce((sum, one) => sum + one.share / byVantage.size, 0)
+    const share = byVantage.values().reduce((sum, samples) => sum + samples.share / byVantage.size, 0)
     return { byVantage, share, isFailing: 2 * failing > byVantage.size, isEmpty: endpoints.length === 0 }
   }
 

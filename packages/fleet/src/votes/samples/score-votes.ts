@@ -110,9 +110,11 @@ export class ScoreVotes {
   failingShares(positions: readonly number[]): ReadonlyMap<string, number> {
     const { ids } = this.#index.list
     const shares = this.#reports.flatMap(({ vantage, states, counted }) => {
-      const probed = positions.filter((one) => states[one] !== TargetState.none)
-      const hasFailed = (one: number): boolean =>
-        states[one] === TargetState.up ? isAmong(counted?.failed, ids[one]!) : !isAmong(counted?.passed, ids[one]!)
+      const probed = positions.filter((position) => states[position] !== TargetState.none)
+      const hasFailed = (position: number): boolean =>
+        states[position] === TargetState.up
+          ? isAmong(counted?.failed, ids[position]!)
+          : !isAmong(counted?.passed, ids[position]!)
       return probed.length === 0 ? [] : [[vantage, probed.filter(hasFailed).length / probed.length] as const]
     })
     return new Map(shares)
@@ -177,7 +179,7 @@ function readerOf(
 function majorityOf(votes: readonly Vote[]): Vote {
   const mostAre = (...grades: Grade[]): boolean =>
     2 * votes.filter(({ grade }) => grades.includes(grade)).length > votes.length
-  const percent = meanPercent(votes.map((one) => one.percent))
+  const percent = meanPercent(votes.map((vote) => vote.percent))
   if (mostAre('unreliable')) return { grade: 'unreliable', percent }
   if (mostAre('clean')) return { grade: 'clean', percent }
   return { grade: mostAre('clean', 'reliable') ? 'reliable' : 'open', percent }

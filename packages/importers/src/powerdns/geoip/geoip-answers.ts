@@ -1,14 +1,14 @@
 import { EntryReader, equalNames, formatName, isWithin, nameKey, readName, type Word } from '@windrose/dns'
-import { readTarget } from '../../names.ts'
-import type { Plan, PlannedEndpoint } from '../../plan.ts'
+import { readEndpointTarget } from '../../names.ts'
+import type { AnswerPlan, PlannedEndpoint } from '../../plan.ts'
 import type { FindingSubject } from '../../plan-by-area.ts'
 import { joinRecords, type TypedPlan } from '../join-records.ts'
 import type { SiteOf } from '../locate-sites.ts'
 import { LuaFault } from '../lua/values.ts'
-import type { Lookup } from '../lua-functions.ts'
+import type { RecordLookup } from '../lua-functions.ts'
 import { codeOf, planOfCode, unlessFault } from '../plan-of-code.ts'
 import { type GeoipDomain, type GeoipName, type GeoipRecord, readAbsolute, wildcardFor } from './geoip-records.ts'
-import { fill, findOpen, findUnsteered, type GeoipClient } from './placeholders.ts'
+import { fillPlaceholders, findOpen, findUnsteered, type GeoipClient } from './placeholders.ts'
 
 /** A name of a domain that is being converted. */
 export interface GeoipQuestion extends FindingSubject {
@@ -16,7 +16,7 @@ export interface GeoipQuestion extends FindingSubject {
   readonly own: GeoipName
   readonly siteOf: SiteOf
   /** The plans of the LUA records that have run. */
-  readonly plans: Map<GeoipRecord, Plan | undefined>
+  readonly plans: Map<GeoipRecord, AnswerPlan | undefined>
 }
 
 /** The types that become endpoints. */
@@ -34,7 +34,7 @@ export function recordsFor(question: GeoipQuestion, formats: readonly string[], 
     const { type, content, position } = record
     const placeholder = findUnsteered(content) ?? findOpen(content)
     if (placeholder === undefined) {
-      const filled = fill(content, client, domain.mapping)
+      const filled = fillPlaceholders(content, client, domain.mapping)
       return filled === content ? record : { ...record, content: filled }
     }
     const what = `windrose cannot put ${placeholder} into an answer`
@@ -55,9 +55,9 @@ function serviceRecords(
   client: GeoipClient,
 ): readonly GeoipRecord[] {
   const { domain, position } = question
-  const names = formats.map((format) => readAbsolute(fill(format, client, domain.mapping)))
+  const names = formats.map((format) => readAbsolute(fillPlaceholders(format, client, domain.mapping)))
   const known = names.map((name) => ('problem' in name ? undefined : domain.names.get(nameKey(name))))
-  const found = known.find((one) => one?.records !== undefined)
+  const found = known.find((candidate) => candidate?.records !== undefined)
   const last = names.at(-1)
   if (found !== undefined || last === undefined || 'problem' in last) return found?.records ?? []
   if (known.at(-1) === undefined && isWithin(last, domain.apex) && !isDelegated(domain, formatName(last))) {
@@ -79,7 +79,7 @@ function isDelegated({ names, apex }: GeoipDomain, name: string): boolean {
 }
 
 /** Converts the records that a client gets. If one of them has a weight, one of each type is drawn. */
-export function planOfRecords(question: GeoipQuestion, records: readonly GeoipRecord[]): Plan | undefined {
+export function planOfRecords(question: GeoipQuestion, records: readonly GeoipRecord[]): AnswerPlan | undefined {
   const { draft, name, domain, own } = question
   const isWeighted = records.some(({ weight }) => weight !== undefined)
   const as = !equalNames(own.owner, domain.apex) && (own.records ?? []).every(isSteered) ? 'cname' : 'alias'
@@ -87,7 +87,7 @@ export function planOfRecords(question: GeoipQuestion, records: readonly GeoipRe
     if (type === 'LUA') return same.flatMap((record) => planOfLua(question, record, as) ?? [])
     const isName = type === 'CNAME' || type === 'ALIAS'
     const endpoints = same.flatMap(({ content, weight = WEIGHT, position, beside }): PlannedEndpoint[] => {
-      const target = readTarget(isName && !content.endsWith('.') ? `${content}.` : content)
+      const target = readEndpointTarget(isName && !content.endsWith('.') ? `${content}.` : content)
       const isOfType = isName ? target?.as !== undefined : target?.target.includes(':') === (type === 'AAAA')
       if (target === undefined || !isOfType) {
         return (
@@ -114,19 +114,21 @@ function planOfLua(question: GeoipQuestion, record: GeoipRecord, as: 'cname' | '
   const included = (name: string): string[] => {
     const owner = readName(name, domain.apex)
     const found = 'problem' in owner ? [] : (domain.names.get(nameKey(owner))?.records ?? [])
-    return found.flatMap((one) => (one.type === 'LUA' && /^lua\s/i.test(one.content) ? codeOf(wordsOf(one)) : []))
+    return found.flatMap((record) =>
+      record.type === 'LUA' && /^lua\s/i.test(record.content) ? codeOf(wordsOf(record)) : [],
+    )
   }
-  const lookUp: Lookup = (name, wanted) => {
+  const lookUp: RecordLookup = (name, wanted) => {
     const owner = readAbsolute(name)
     if ('problem' in owner || !isWithin(owner, domain.apex)) return undefined
     const { records = [], service } = domain.names.get(nameKey(owner)) ?? {}
     if (service !== undefined || records.some(({ weight }) => weight !== undefined))
       throw new LuaFault(`dblookup() asks for ${name}, whose records differ from query to query`)
-    return records.filter((one) => one.type === wanted).map(({ content }) => content)
+    return records.filter((record) => record.type === wanted).map(({ content }) => content)
   }
   if (type !== 'LUA' && !plans.has(record)) {
     const subject = { draft, position: record.position, name: `${question.name} ${type}` }
-    const convert = (): Plan | undefined =>
+    const convert = (): AnswerPlan | undefined =>
       planOfCode({ ...subject, type, as, siteOf, code: codeOf(words), included, lookUp })
     plans.set(record, unlessFault(subject, convert))
   }

@@ -1,5 +1,5 @@
 import { formatName } from '@windrose/dns'
-import { areaOf } from '../../areas.ts'
+import { areaFromCodes } from '../../areas.ts'
 import { valueKey } from '../../draft.ts'
 import { type GeoipQuestion, recordsFor } from './geoip-answers.ts'
 import type { GeoipRecord } from './geoip-records.ts'
@@ -51,7 +51,7 @@ function smallAreas(
   const matches = (patterns: readonly string[], names: () => readonly string[]): GeoipClient[] =>
     patterns
       .filter((format) => findOpen(format) !== undefined)
-      .flatMap((format) => names().flatMap((one) => matchFormat(format.replace(/\.$/, ''), one) ?? []))
+      .flatMap((format) => names().flatMap((name) => matchFormat(format.replace(/\.$/, ''), name) ?? []))
   const owners = (): string[] =>
     domain.names
       .values()
@@ -78,14 +78,14 @@ function smallAreas(
       }
       areas.set(`asn:${as.replace(/^as/, '')}`, [match])
     } else if ((re ?? ci) !== undefined) {
-      const clients = countries.filter((one) => (cc === undefined ? one.co === co : one.cc === cc))
+      const clients = countries.filter((client) => (cc === undefined ? client.co === co : client.cc === cc))
       const country = clients[0]?.cc?.toUpperCase()
       if ((cc ?? co) === undefined)
         change('windrose needs the country of a region or city; these clients get the answer for their country')
       else if (![...LONG_COUNTRY_CODES].flat().includes((cc ?? co)!) && country === undefined)
         change(`windrose has no country "${cc ?? co}", and so none of its regions or cities`)
       if (country === undefined) continue
-      const area = ci === undefined ? areaOf({ country, subdivision: re }) : `city:${country}/${ci}`
+      const area = ci === undefined ? areaFromCodes({ country, subdivision: re }) : `city:${country}/${ci}`
       if (area !== undefined)
         areas.set(
           area,

@@ -1,11 +1,11 @@
 import { formatName, type Name, nameKey, parentName, readName, readPeriod } from '@windrose/dns'
 import type { Position } from '@windrose/text'
-import type { Draft, Origin } from '../../draft.ts'
+import type { Draft, SourceOrigin } from '../../draft.ts'
 import type { SourceValue } from '../../source-value.ts'
 import type { CustomMapping } from './placeholders.ts'
 
 /** A record of PowerDNS's geoip backend. */
-export interface GeoipRecord extends Origin {
+export interface GeoipRecord extends SourceOrigin {
   /** The type, in capitals. */
   readonly type: string
   /** The content, which may have placeholders. */
@@ -19,7 +19,7 @@ export interface GeoipRecord extends Origin {
 /** A name that has records, is a service, or both. */
 export interface GeoipName {
   readonly owner: Name
-  readonly origin: Origin
+  readonly origin: SourceOrigin
   /** Its records; undefined if the name is only a service. Empty if it exists only because of the names below it. */
   readonly records?: readonly GeoipRecord[]
   readonly service?: SourceValue

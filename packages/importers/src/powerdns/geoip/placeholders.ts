@@ -17,12 +17,14 @@ const UNSTEERED = /%(?:af|ip[46]?|lat|lon|loc|na|hh|yy|dd|wds?|mos?)/
 const OPEN = /%(?:re|ci|as)/
 
 /** Replaces the placeholders of a format by the values of a client. */
-export function fill(format: string, client: GeoipClient, mapping: CustomMapping): string {
+export function fillPlaceholders(format: string, client: GeoipClient, mapping: CustomMapping): string {
   return format.replace(PLACEHOLDER, (found, key: keyof GeoipClient | '%' | 'mp') => {
     if (key === '%') return found
     if (key !== 'mp') return client[key] ?? 'unknown'
-    const keys = mapping.formats.map((one) => fill(one, client, { ...mapping, formats: [] }))
-    return keys.map((one) => mapping.values.get(one)).find((value) => value !== undefined) ?? 'unknown'
+    const keys = mapping.formats.map((lookupFormat) =>
+      fillPlaceholders(lookupFormat, client, { ...mapping, formats: [] }),
+    )
+    return keys.map((filled) => mapping.values.get(filled)).find((value) => value !== undefined) ?? 'unknown'
   })
 }
 

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import fc from 'fast-check'
 import { imported } from '../../testing/imported.ts'
-import { fill, matchFormat } from './placeholders.ts'
+import { fillPlaceholders, matchFormat } from './placeholders.ts'
 
 const HEAD = 'soa: ns.example.net h.example.net 1 7200 3600 1209600 60, ns: ns.example.net'
 
@@ -136,7 +136,7 @@ test('the client is found again in the name that a format gives for it', async (
   await fc.assert(
     fc.property(client, keys, fc.constantFrom('.', '-', '.x+'), (values, used, separator) => {
       const format = `${used.map((key) => `%${key}`).join(separator)}.example.com`
-      const name = fill(format, values, { formats: [], values: new Map() })
+      const name = fillPlaceholders(format, values, { formats: [], values: new Map() })
       expect(matchFormat(format, name)).toEqual(Object.fromEntries(used.map((key) => [key, values[key]])))
     }),
   )

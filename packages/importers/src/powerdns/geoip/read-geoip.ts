@@ -5,7 +5,7 @@ import { answerWith, type SteeredZone } from '../../answer-with.ts'
 import { splitString } from '../../character-strings.ts'
 import type { Draft } from '../../draft.ts'
 import { listFolder, readInput } from '../../input-files.ts'
-import type { Plan } from '../../plan.ts'
+import type { AnswerPlan } from '../../plan.ts'
 import { planByArea } from '../../plan-by-area.ts'
 import { createComments, recordPieces } from '../../record-lines.ts'
 import { readSource, type SourceValue } from '../../source-value.ts'
@@ -21,14 +21,14 @@ export function isGeoipFile(path: string): boolean {
   return 'text' in input && /^[ \t{]*["']?(domains|zone|zones_dir)["']?[ \t]*:(?![^\s[{])/m.test(input.text)
 }
 
-interface Reading {
+interface GeoipContext {
   readonly siteOf: SiteOf
   /** The file of each zone, by the key of its apex. */
   readonly read: Map<string, string>
 }
 
 /** Reads the `geoip-zones-file` of PowerDNS, and the files in its `zones_dir`. */
-export function readGeoipFile(draft: Draft, path: string, { siteOf, read }: Reading): void {
+export function readGeoipFile(draft: Draft, path: string, { siteOf, read }: GeoipContext): void {
   const root = readYaml(draft, path)
   if (root === undefined) return
   const views = [...domainsOf(root), ...filesOfFolder(draft, root).flatMap(domainsOf)]
@@ -88,7 +88,7 @@ function addName(zone: SteeredZone, question: GeoipQuestion): void {
     if (isEmpty) question.draft.leaveOut(question.position, `${question.name}: the service leads to no records`)
     return
   }
-  const plansOf = (areas: RecordsByArea): Map<string, Plan | undefined> =>
+  const plansOf = (areas: RecordsByArea): Map<string, AnswerPlan | undefined> =>
     new Map(areas.entries().map(([area, records]) => [area, planOfRecords(question, records)]))
   const plans = plansOf(networks.get('default')!)
   for (const [area, areas] of networks) if (area !== 'default') plans.set(area, planByArea(question, plansOf(areas)))

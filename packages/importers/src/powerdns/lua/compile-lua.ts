@@ -1,8 +1,8 @@
 import { ExpressionReader, evaluateAll, type LuaExpression, variable } from './expressions.ts'
-import { listOf } from './operations.ts'
+import { asLuaList } from './operations.ts'
 import { type LuaHost, LuaScope } from './scope.ts'
 import { LuaTokens } from './tokens.ts'
-import { isTrue, LuaFault, type LuaFunction, type LuaValue, numberOf, tableOf } from './values.ts'
+import { asLuaNumber, asLuaTable, isTrue, LuaFault, type LuaFunction, type LuaValue } from './values.ts'
 
 /** Runs a statement, and returns whether it leaves its block. */
 type Run = (scope: LuaScope) => { readonly returned: LuaValue } | 'break' | undefined
@@ -143,7 +143,7 @@ class StatementReader {
     if (tokens.take('=')) {
       const bounds = this.#list()
       return this.#loop(names, function* (scope) {
-        const [first = 1, last = 0, step = 1] = evaluateAll(bounds, scope).map(numberOf)
+        const [first = 1, last = 0, step = 1] = evaluateAll(bounds, scope).map(asLuaNumber)
         for (let i = first; step > 0 ? i <= last : i >= last; i += step) yield [i]
       })
     }
@@ -152,7 +152,7 @@ class StatementReader {
     if (!isList && !tokens.take('pairs')) tokens.refuse(': expected pairs or ipairs')
     const table = this.#expressions.read()
     return this.#loop(names, (scope) =>
-      isList ? listOf(table(scope), scope.host).map((value, i) => [i + 1, value]) : tableOf(table(scope)).entries,
+      isList ? asLuaList(table(scope), scope.host).map((value, i) => [i + 1, value]) : asLuaTable(table(scope)).entries,
     )
   }
 

@@ -1,7 +1,7 @@
-import { callByName, callMethod, lengthOf, lookUp, OPERATORS } from './operations.ts'
+import { callByName, callMethod, lookUp, luaLength, OPERATORS } from './operations.ts'
 import type { LuaScope } from './scope.ts'
 import type { LuaTokens } from './tokens.ts'
-import { isTrue, LuaFault, type LuaFunction, LuaTable, type LuaValue, numberOf, tableOf } from './values.ts'
+import { asLuaNumber, asLuaTable, isTrue, LuaFault, type LuaFunction, LuaTable, type LuaValue } from './values.ts'
 
 /** A compiled expression. */
 export interface LuaExpression {
@@ -34,10 +34,10 @@ export class ExpressionReader {
       const [own, apply] = (kind === 'text' ? undefined : OPERATORS.get(text)) ?? []
       if (own === undefined || own <= strength) return left
       this.#tokens.skip()
-      const one = left
+      const leftOperand = left
       const other = this.read(own)
       left = (scope) => {
-        const value = one(scope)
+        const value = leftOperand(scope)
         if (apply !== undefined) return apply(value, other(scope), scope.host)
         return isTrue(value) === (text === 'or') ? value : other(scope)
       }
@@ -49,8 +49,8 @@ export class ExpressionReader {
     const { kind, text } = tokens.next
     if (tokens.take('not') || tokens.take('#') || tokens.take('-')) {
       const operand = this.read(BINARY_MAX)
-      if (text === '#') return (scope) => lengthOf(operand(scope), scope.host)
-      return text === '-' ? (scope) => -numberOf(operand(scope)) : (scope) => !isTrue(operand(scope))
+      if (text === '#') return (scope) => luaLength(operand(scope), scope.host)
+      return text === '-' ? (scope) => -asLuaNumber(operand(scope)) : (scope) => !isTrue(operand(scope))
     }
     if (tokens.take('(')) {
       const inner = this.read()
@@ -143,7 +143,7 @@ export function variable(name: string): LuaExpression {
 }
 
 function field(table: LuaExpression, key: LuaExpression, path?: string): LuaExpression {
-  const assign = (scope: LuaScope, value: LuaValue): void => tableOf(table(scope)).set(key(scope), value)
+  const assign = (scope: LuaScope, value: LuaValue): void => asLuaTable(table(scope)).set(key(scope), value)
   return Object.assign((scope: LuaScope) => lookUp(table(scope), key(scope), scope.host), { path, assign })
 }
 

@@ -1,5 +1,5 @@
 import type { LuaHost } from './scope.ts'
-import { isForeign, LuaFault, LuaTable, type LuaValue, numberOf, tableOf, textOf } from './values.ts'
+import { asLuaNumber, asLuaTable, asLuaText, isForeign, LuaFault, LuaTable, type LuaValue } from './values.ts'
 
 type Operation = (a: LuaValue, b: LuaValue, host: LuaHost) => LuaValue
 
@@ -12,16 +12,16 @@ export const OPERATORS: ReadonlyMap<string, readonly [strength: number, apply?: 
   ['and', [2]],
   ['==', [3, equals]],
   ['~=', [3, (a, b, host) => !equals(a, b, host)]],
-  ['<', [3, (a, b) => numberOf(a) < numberOf(b)]],
-  ['>', [3, (a, b) => numberOf(a) > numberOf(b)]],
-  ['<=', [3, (a, b) => numberOf(a) <= numberOf(b)]],
-  ['>=', [3, (a, b) => numberOf(a) >= numberOf(b)]],
+  ['<', [3, (a, b) => asLuaNumber(a) < asLuaNumber(b)]],
+  ['>', [3, (a, b) => asLuaNumber(a) > asLuaNumber(b)]],
+  ['<=', [3, (a, b) => asLuaNumber(a) <= asLuaNumber(b)]],
+  ['>=', [3, (a, b) => asLuaNumber(a) >= asLuaNumber(b)]],
   ['..', [4, concatenate]],
-  ['+', [5, (a, b) => numberOf(a) + numberOf(b)]],
-  ['-', [5, (a, b) => numberOf(a) - numberOf(b)]],
-  ['*', [6, (a, b) => numberOf(a) * numberOf(b)]],
-  ['/', [6, (a, b) => numberOf(a) / numberOf(b)]],
-  ['%', [6, (a, b) => numberOf(a) - Math.floor(numberOf(a) / numberOf(b)) * numberOf(b)]],
+  ['+', [5, (a, b) => asLuaNumber(a) + asLuaNumber(b)]],
+  ['-', [5, (a, b) => asLuaNumber(a) - asLuaNumber(b)]],
+  ['*', [6, (a, b) => asLuaNumber(a) * asLuaNumber(b)]],
+  ['/', [6, (a, b) => asLuaNumber(a) / asLuaNumber(b)]],
+  ['%', [6, (a, b) => asLuaNumber(a) - Math.floor(asLuaNumber(a) / asLuaNumber(b)) * asLuaNumber(b)]],
 ])
 
 function equals(a: LuaValue, b: LuaValue, host: LuaHost): boolean {
@@ -35,7 +35,7 @@ function equals(a: LuaValue, b: LuaValue, host: LuaHost): boolean {
 function concatenate(a: LuaValue, b: LuaValue, host: LuaHost): LuaValue {
   const foreign = [a, b].find(isForeign)
   if (foreign !== undefined) return host.operate(foreign, '..', [])
-  const text = `${textOf(a)}${textOf(b)}`
+  const text = `${asLuaText(a)}${asLuaText(b)}`
   host.spend(text.length >> 6)
   return text
 }
@@ -43,19 +43,19 @@ function concatenate(a: LuaValue, b: LuaValue, host: LuaHost): LuaValue {
 /** The value of a table at a key. */
 export function lookUp(table: LuaValue, key: LuaValue, host: LuaHost): LuaValue {
   if (isForeign(key)) throw new LuaFault('expected a string')
-  const { entries } = tableOf(table)
+  const { entries } = asLuaTable(table)
   if (typeof key === 'string' && !entries.has(key) && entries.has(key.toUpperCase())) host.missCase(key)
   return entries.get(key)
 }
 
 /** Lua's `#` operator: the length of a string or a list. */
-export function lengthOf(value: LuaValue, host: LuaHost): number {
-  return typeof value === 'string' ? value.length : listOf(value, host).length
+export function luaLength(value: LuaValue, host: LuaHost): number {
+  return typeof value === 'string' ? value.length : asLuaList(value, host).length
 }
 
 /** The list part of a table. Throws a LuaFault for any other value. */
-export function listOf(value: LuaValue, host: LuaHost): LuaValue[] {
-  const { list } = tableOf(value)
+export function asLuaList(value: LuaValue, host: LuaHost): LuaValue[] {
+  const { list } = asLuaTable(value)
   host.spend(list.length >> 4)
   return list
 }
@@ -65,14 +65,14 @@ export function callByName(name: string, values: readonly LuaValue[], host: LuaH
   const [first, second] = values
   switch (name) {
     case 'string.lower':
-      return textOf(first).toLowerCase()
+      return asLuaText(first).toLowerCase()
     case 'string.upper':
-      return textOf(first).toUpperCase()
+      return asLuaText(first).toUpperCase()
     case 'tostring':
-      return isForeign(first) ? host.operate(first, 'toString', []) : textOf(first)
+      return isForeign(first) ? host.operate(first, 'toString', []) : asLuaText(first)
     case 'table.insert': {
       if (values.length !== 2) throw new LuaFault('table.insert() with a position is not supported')
-      return void tableOf(first).set(lengthOf(first, host) + 1, second)
+      return void asLuaTable(first).set(luaLength(first, host) + 1, second)
     }
     default:
       return host.call(name, values)

@@ -27,7 +27,7 @@ export class LuaTokens {
       }
       at += match(BLANK)?.length ?? 0
       const kinds = Object.keys(TOKENS) as Token['kind'][]
-      const kind = kinds.find((one) => match(TOKENS[one]) !== undefined)
+      const kind = kinds.find((candidate) => match(TOKENS[candidate]) !== undefined)
       if (kind === undefined) throw new LuaFault(`cannot read ${code.slice(at, at + 20)}`)
       const text = match(TOKENS[kind])!
       at += text.length

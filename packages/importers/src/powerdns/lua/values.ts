@@ -34,13 +34,13 @@ export class LuaTable {
 }
 
 /** A string or a number as a string. Throws a LuaFault for any other value. */
-export function textOf(value: LuaValue): string {
+export function asLuaText(value: LuaValue): string {
   if (typeof value === 'string' || typeof value === 'number') return String(value)
   throw new LuaFault('expected a string')
 }
 
 /** A number, or a string that is one, as a number. Throws a LuaFault for any other value. */
-export function numberOf(value: LuaValue): number {
+export function asLuaNumber(value: LuaValue): number {
   const number =
     typeof value === 'number' || (typeof value === 'string' && value.trim() !== '') ? Number(value) : Number.NaN
   if (Number.isNaN(number)) throw new LuaFault('expected a number')
@@ -48,7 +48,7 @@ export function numberOf(value: LuaValue): number {
 }
 
 /** The value as a table. Throws a LuaFault if it is none. */
-export function tableOf(value: LuaValue): LuaTable {
+export function asLuaTable(value: LuaValue): LuaTable {
   if (value instanceof LuaTable) return value
   throw new LuaFault('expected a table')
 }

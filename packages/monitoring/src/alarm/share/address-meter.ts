@@ -1,7 +1,7 @@
 import type { IndexedEndpoint } from '@windrose/fleet'
 import { checkTimeMs, evaluateRule, TargetState, unmarked } from '@windrose/health'
 import type { CountedResults, TargetCount } from './counted-results.ts'
-import { median, RunningRank } from './running-rank.ts'
+import { lowerMedian, RunningRank } from './running-rank.ts'
 
 /** How the requests to one address have failed in a step. */
 export interface AddressFailure {
@@ -60,7 +60,7 @@ export class AddressMeter {
   #addVantages(target: string, { failed }: TargetCount, elapsedMs: number, leadMaxMs: number): number {
     if (!this.#vantages.has(target)) this.#vantages.set(target, new RunningRank())
     const amounts = new Map(failed.entries().map(([vantage, share]) => [vantage, Math.round(share * elapsedMs)]))
-    return this.#vantages.get(target)!.add(amounts, median, leadMaxMs)
+    return this.#vantages.get(target)!.add(amounts, lowerMedian, leadMaxMs)
   }
 }
 

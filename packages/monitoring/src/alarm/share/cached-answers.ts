@@ -1,8 +1,8 @@
-import type { Answer } from './client-answers.ts'
+import type { AnswerParts } from './client-answers.ts'
 
 /** An answer that is no longer given. Its copies expire evenly, in the `spanMs` before `goneAt`. */
 interface Replaced {
-  readonly parts: Answer['parts']
+  readonly parts: AnswerParts['parts']
   /** The share of the caches that had it when it was replaced. */
   readonly held: number
   readonly at: number
@@ -12,19 +12,19 @@ interface Replaced {
 
 /** What the caches of one client hold, if they honour the TTL and ask at even times. */
 export class CachedAnswers {
-  #present: Answer
+  #present: AnswerParts
   #since = Number.NEGATIVE_INFINITY
   #replaced: readonly Replaced[] = []
 
-  constructor(present: Answer) {
+  constructor(present: AnswerParts) {
     this.#present = present
   }
 
   /** Records the present answer. Call it when the server may give another answer. */
-  replace(answer: Answer, now: number): void {
+  replace(answer: AnswerParts, now: number): void {
     const { parts, ttlMs } = this.#present
     if (isSame(answer, this.#present)) return
-    const held = this.#replaced.reduce((rest, one) => rest - heldAt(one, now), 1)
+    const held = this.#replaced.reduce((rest, replaced) => rest - heldAt(replaced, now), 1)
     const replaced = {
       parts,
       held,
@@ -53,7 +53,8 @@ export class CachedAnswers {
   weightOf(endpoint: string, now: number): number {
     const present = this.#present.parts.get(endpoint) ?? 0
     let weight = present
-    for (const one of this.#replaced) weight += heldAt(one, now) * ((one.parts.get(endpoint) ?? 0) - present)
+    for (const replaced of this.#replaced)
+      weight += heldAt(replaced, now) * ((replaced.parts.get(endpoint) ?? 0) - present)
     return Math.max(0, weight)
   }
 }
@@ -62,7 +63,7 @@ function heldAt({ held, goneAt, spanMs }: Replaced, now: number): number {
   return held * Math.max(0, Math.min(1, (goneAt - now) / spanMs))
 }
 
-function isSame(a: Answer, b: Answer): boolean {
+function isSame(a: AnswerParts, b: AnswerParts): boolean {
   if (a.ttlMs !== b.ttlMs || a.parts.size !== b.parts.size) return false
   for (const [id, part] of a.parts) if (b.parts.get(id) !== part) return false
   return true

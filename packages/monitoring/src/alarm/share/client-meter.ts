@@ -1,10 +1,10 @@
 import type { AddressFailure, Excuses } from './address-meter.ts'
 import { CachedAnswers } from './cached-answers.ts'
-import { type Answer, type Client, EMPTY } from './client-answers.ts'
+import { type AnswerParts, EMPTY_ANSWER, type MeteredClient } from './client-answers.ts'
 import { MINUTE_MS, type ShareTimer, smooth, stepShareTimer } from './share-timer.ts'
 
 /** The addresses of a service that do not simply pass, by the ids of their endpoints. */
-export interface Addresses {
+export interface DoubtfulAddresses {
   readonly failing: ReadonlyMap<string, AddressFailure>
   readonly unknown: readonly string[]
   /** They are dead, and `all_while_any_up` keeps them in the answers. */
@@ -12,7 +12,7 @@ export interface Addresses {
 }
 
 /** The time of one step, on the clock of `FailedShares`. */
-export interface Moment {
+export interface MeterMoment {
   readonly now: number
   readonly elapsedMs: number
 }
@@ -22,7 +22,7 @@ export const RELAPSE_MS: number = 10 * MINUTE_MS
 
 /** The failed share of one client, and the timer of its page. */
 export class ClientMeter {
-  client: Client
+  client: MeteredClient
   readonly caches: CachedAnswers
   timer: ShareTimer | undefined
   /** By endpoint: its part in the share of the last minutes. */
@@ -30,19 +30,22 @@ export class ClientMeter {
   /** The endpoints that have failed and left the answers. */
   readonly #falls = new Map<string, { readonly isFirst: boolean; readonly at: number; isOver: boolean }>()
 
-  constructor(client: Client, answer: Answer, timer: ShareTimer | undefined) {
+  constructor(client: MeteredClient, answer: AnswerParts, timer: ShareTimer | undefined) {
     this.client = client
     this.caches = new CachedAnswers(answer)
     this.timer = timer
   }
 
   /** Returns the share that fails at each endpoint, or by EMPTY answers. Undefined if most requests go to unknown addresses. */
-  step({ failing, unknown, kept }: Addresses, { now, elapsedMs }: Moment): ReadonlyMap<string, number> | undefined {
+  step(
+    { failing, unknown, kept }: DoubtfulAddresses,
+    { now, elapsedMs }: MeterMoment,
+  ): ReadonlyMap<string, number> | undefined {
     const lost = new Map<string, number>()
     const known = unknown.reduce((rest, id) => rest - this.caches.weightOf(id, now), 1)
     // An empty answer is either on purpose (EA7), or pages through A5.
-    const empty = this.caches.weightOf(EMPTY, now)
-    if (empty > 0) lost.set(EMPTY, empty)
+    const empty = this.caches.weightOf(EMPTY_ANSWER, now)
+    if (empty > 0) lost.set(EMPTY_ANSWER, empty)
     const paging = { share: 0, proof: 0, chanceMs: 0 }
     this.#age(failing, { now, elapsedMs })
     for (const [id, { failed, excuses }] of failing) {
@@ -78,7 +81,7 @@ export class ClientMeter {
     return last === undefined
   }
 
-  #age(failing: Addresses['failing'], { now, elapsedMs }: Moment): void {
+  #age(failing: DoubtfulAddresses['failing'], { now, elapsedMs }: MeterMoment): void {
     for (const [id, fall] of this.#falls) {
       fall.isOver ||= this.caches.isAnswered(id) && !failing.has(id)
       if (now - fall.at > RELAPSE_MS) this.#falls.delete(id)

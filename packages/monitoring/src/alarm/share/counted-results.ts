@@ -1,6 +1,6 @@
 import type { EndpointIndex } from '@windrose/fleet'
 import { mayVote, positionsIn, TargetState } from '@windrose/health'
-import { ProbeResults, type Report } from '../probe-results.ts'
+import { ProbeResults, type VoterReport } from '../probe-results.ts'
 
 /** The counted probes of one target. */
 export interface TargetCount {
@@ -16,12 +16,12 @@ export class CountedResults {
   readonly latest: ProbeResults
   /** The positions of the targets with a failure at any vantage. */
   readonly suspects: Set<number> = new Set()
-  readonly #reports: readonly Report[]
-  readonly #byVantage: ReadonlyMap<string, readonly Report[]>
+  readonly #reports: readonly VoterReport[]
+  readonly #byVantage: ReadonlyMap<string, readonly VoterReport[]>
   /** By position: the results that the states do not show. */
-  readonly #hidden: ReadonlyMap<Report, ReadonlyMap<number, number>>
+  readonly #hidden: ReadonlyMap<VoterReport, ReadonlyMap<number, number>>
 
-  constructor(index: EndpointIndex, reports: readonly Report[], isOnTrial: (endpoint: string) => boolean) {
+  constructor(index: EndpointIndex, reports: readonly VoterReport[], isOnTrial: (endpoint: string) => boolean) {
     this.index = index
     this.latest = new ProbeResults(index, reports, isOnTrial)
     this.#reports = reports
@@ -58,14 +58,14 @@ export class CountedResults {
     let hasUnreached = false
     for (const [vantage, reports] of this.#byVantage) {
       const results = reports.map((report) => this.#resultOf(report, position))
-      const counted = results.filter((one) => typeof one === 'number')
-      if (counted.length > 0) failed.set(vantage, counted.reduce((sum, one) => sum + one) / counted.length)
+      const counted = results.filter((result) => typeof result === 'number')
+      if (counted.length > 0) failed.set(vantage, counted.reduce((sum, result) => sum + result) / counted.length)
       hasUnreached ||= results.includes('unreached')
     }
     return { failed, isUnreached: hasUnreached && failed.size === 0 }
   }
 
-  #resultOf(report: Report, position: number): number | 'unreached' | 'unknown' {
+  #resultOf(report: VoterReport, position: number): number | 'unreached' | 'unknown' {
     const state = report.states[position]
     if (state !== TargetState.none && mayVote(report.vantage, this.index.targets[position]!.check)) {
       return this.#hidden.get(report)!.get(position) ?? Number(state !== TargetState.up)
@@ -75,7 +75,7 @@ export class CountedResults {
   }
 }
 
-function listHidden({ counted }: Report, { list }: EndpointIndex): Map<number, number> {
+function listHidden({ counted }: VoterReport, { list }: EndpointIndex): Map<number, number> {
   const hidden = new Map<number, number>()
   const place = (ids: readonly string[] = []): number[] => ids.flatMap((id) => positionsIn(list).get(id) ?? [])
   for (const position of place(counted?.failed)) hidden.set(position, 1)

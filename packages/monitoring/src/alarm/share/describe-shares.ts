@@ -1,22 +1,22 @@
 import { UNCONFIRMED } from '@windrose/messages'
 import { poolOfId } from '@windrose/text'
-import { type Alarm, formatEndpoints, nameClients, type OverrideOf } from '../describe-alarms.ts'
-import { clientsOf } from '../failing-clients.ts'
+import { type Alarm, formatEndpoints, nameClients, type OverrideLookup } from '../describe-alarms.ts'
+import { clientsKey } from '../failing-clients.ts'
 import type { ClientMeter } from './client-meter.ts'
-import { isFailing } from './share-timer.ts'
+import { isTimerFailing } from './share-timer.ts'
 
 /** One alarm for each family, fence and view of a service whose timer fires. It names the share of the clients that fare worst. */
 export function describeShares(
   service: string,
   meters: readonly ClientMeter[],
-  overrideOf: OverrideOf,
+  overrideOf: OverrideLookup,
 ): readonly Alarm[] {
   if (!meters.some(isFiring)) return [describePending(service)]
-  const groups = [...Map.groupBy(meters, ({ client }) => clientsOf(client)).values()]
+  const groups = [...Map.groupBy(meters, ({ client }) => clientsKey(client)).values()]
   const served = groups.flatMap((group) => (group.some(isFiring) ? [] : group[0]!.client))
   return groups.flatMap((group): Alarm[] => {
     const firing = group.filter(isFiring)
-    const failing = firing.filter(({ timer }) => isFailing(timer!)).sort((a, b) => b.timer!.mean - a.timer!.mean)
+    const failing = firing.filter(({ timer }) => isTimerFailing(timer!)).sort((a, b) => b.timer!.mean - a.timer!.mean)
     if (firing.length === 0) return []
     const { client, timer } = failing[0] ?? firing[0]!
     const clients = nameClients(service, client, served)

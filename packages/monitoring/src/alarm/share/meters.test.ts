@@ -1,4 +1,4 @@
-import { allOf } from '@windrose/health'
+import { allChecksRule } from '@windrose/health'
 import { AddressMeter } from './address-meter.ts'
 import { ClientMeter } from './client-meter.ts'
 
@@ -15,7 +15,7 @@ function play({ share, forMs, vantages = 3, seed = 1, check = CHECK, checks = 1,
     return state / 0x7fff_ffff
   }
   const targets = Array.from({ length: checks }, (_, id) => ({ id, check }))
-  const rule = { ...allOf(targets.map(({ id }) => ({ target: id }))), word, least: word === 'all' ? checks : 1 }
+  const rule = { ...allChecksRule(targets.map(({ id }) => ({ target: id }))), word, least: word === 'all' ? checks : 1 }
   const counts = targets.map(() => ({ failed: new Map(), isUnreached: false }))
   const results = { index: { targets, endpoints: [{ rule, counting: [...targets.keys()] }] }, of: (i) => counts[i] }
   const dueAt = Array.from({ length: vantages }, (_, i) => (-i * check.intervalMs) / vantages)

@@ -28,6 +28,6 @@ export class RunningRank<Observer> {
 }
 
 /** The median of some sums. Of two vantages, either may be the bad one, so the lower sum counts. */
-export function median(sums: ReadonlyMap<unknown, number>): number {
+export function lowerMedian(sums: ReadonlyMap<unknown, number>): number {
   return [...sums.values()].sort((a, b) => a - b)[(sums.size - 1) >> 1]!
 }

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { listTimers, recallTimers } from './saved-timers.ts'
-import { isFailing, stepShareTimer } from './share-timer.ts'
+import { isTimerFailing, stepShareTimer } from './share-timer.ts'
 
 function saveAfter(seconds) {
   let timer = stepShareTimer(undefined, { share: 0.5, proof: 0.01 }, 1000)
@@ -12,7 +12,7 @@ test('a recalled timer keeps its page open, and sends none by itself', () => {
   const timer = recallTimers(JSON.parse(JSON.stringify(saveAfter(200))), 30_000)
     .get('web')
     .get('all')
-  expect([timer.isFiring, isFailing(timer)]).toEqual([true, false])
+  expect([timer.isFiring, isTimerFailing(timer)]).toEqual([true, false])
 })
 
 test('short failures are not saved, and old timers are not recalled', () => {

@@ -38,7 +38,7 @@ export function listTimers(meters: ReadonlyMap<string, ServiceMeter>): SavedTime
 export function recallTimers(saved: unknown, timeMs: number): RecalledTimers {
   if (!isSaved(saved) || Math.abs(timeMs - saved.at) > OUTDATED_MS) return new Map()
   return new Map(
-    saved.timers.map(([service, all]) => [service, new Map(all.map(([key, one]) => [key, recallShareTimer(one)]))]),
+    saved.timers.map(([service, all]) => [service, new Map(all.map(([key, timer]) => [key, recallShareTimer(timer)]))]),
   )
 }
 

@@ -1,7 +1,7 @@
 import { leafPools } from '@windrose/guarantees'
 import type { Endpoint, Pool, Service } from '@windrose/steering'
 import { type AddressFailure, AddressMeter } from './address-meter.ts'
-import type { Addresses } from './client-meter.ts'
+import type { DoubtfulAddresses } from './client-meter.ts'
 import type { CountedResults } from './counted-results.ts'
 
 /** The meters of the endpoints that have failed lately, by the vantage of a view and the endpoint's id. */
@@ -27,7 +27,7 @@ export class ServiceAddresses {
   readonly #clean = new Map<string, number>()
   readonly #meters: AddressMeters
   readonly #step: AddressStep
-  readonly #views = new Map<string | undefined, Addresses>()
+  readonly #views = new Map<string | undefined, DoubtfulAddresses>()
 
   constructor(service: Service, meters: AddressMeters, step: AddressStep) {
     this.#meters = meters
@@ -48,11 +48,11 @@ export class ServiceAddresses {
   }
 
   /** Without a `viewer`, all vantages count. */
-  seenBy(viewer?: string): Addresses {
+  seenBy(viewer?: string): DoubtfulAddresses {
     return this.#views.getOrInsertComputed(viewer, () => this.#measure(viewer))
   }
 
-  #measure(viewer: string | undefined): Addresses {
+  #measure(viewer: string | undefined): DoubtfulAddresses {
     const { results, isOnTrial, now, elapsedMs } = this.#step
     const addresses = { failing: new Map<string, AddressFailure>(), unknown: [] as string[], kept: new Set<string>() }
     for (const [id, { endpoint, pool }] of this.doubtful) {

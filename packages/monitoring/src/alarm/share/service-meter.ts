@@ -2,16 +2,16 @@ import type { EndpointIndex } from '@windrose/fleet'
 import type { Service } from '@windrose/steering'
 import type { FailingClients } from '../failing-clients.ts'
 import type { ServiceReading } from '../read-answers.ts'
-import { type Client, listAnswers } from './client-answers.ts'
+import { listAnswers, type MeteredClient } from './client-answers.ts'
 import { ClientMeter, RELAPSE_MS } from './client-meter.ts'
 import { type AddressMeters, type AddressStep, ServiceAddresses } from './service-addresses.ts'
-import type { ServiceShare, SiteShare } from './share-step.ts'
+import type { ServiceShare, SiteFailedShare } from './share-step.ts'
 import { MINUTE_MS, type ShareTimer, smooth } from './share-timer.ts'
 
 /** This server's recent answers to each of these clients of a service, in any unit. */
 export type CountAnswers = (
   service: Service,
-  clients: readonly Pick<Client, 'classes' | 'family'>[],
+  clients: readonly Pick<MeteredClient, 'classes' | 'family'>[],
 ) => readonly number[]
 
 /** What one step needs to measure a service. */
@@ -157,7 +157,9 @@ function sumBySite(
   own: ReadonlyMap<string, number>,
   { doubtful }: ServiceAddresses,
 ): Pick<ServiceShare, 'share' | 'lastResort' | 'sites'> {
-  const sites = new Map<string, SiteShare>(own.entries().map(([site, share]) => [site, { own: share, caused: 0 }]))
+  const sites = new Map<string, SiteFailedShare>(
+    own.entries().map(([site, share]) => [site, { own: share, caused: 0 }]),
+  )
   let share = 0
   for (const [id, part] of lost) {
     if (id === LAST_RESORT) continue

@@ -19,11 +19,11 @@ export interface ServiceShare {
   /** Whether an override announces the outage of this service. */
   readonly isAnnounced: boolean
   /** By name. A site without results is missing. */
-  readonly sites: ReadonlyMap<string, SiteShare>
+  readonly sites: ReadonlyMap<string, SiteFailedShare>
 }
 
 /** The failed shares of one site of a service. */
-export interface SiteShare {
+export interface SiteFailedShare {
   /** The share that would fail without steering, if clients used all addresses of the service at this site. */
   readonly own: number
   /** The part of the service's share that fails at this site. */

@@ -76,7 +76,7 @@ export function mayFire(timer: ShareTimer | undefined): boolean {
 }
 
 /** Whether requests have failed too lately to suppose a repair. */
-export function isFailing({ calmMs }: ShareTimer): boolean {
+export function isTimerFailing({ calmMs }: ShareTimer): boolean {
   return calmMs < MINUTE_MS
 }
 
@@ -85,7 +85,7 @@ export function isFailing({ calmMs }: ShareTimer): boolean {
  * before new failures.
  */
 export function recallShareTimer(saved: ShareTimer): ShareTimer {
-  const windows = saved.windows.map((one, i) => (i === 0 ? { ...one, share: 0 } : one))
+  const windows = saved.windows.map((window, i) => (i === 0 ? { ...window, share: 0 } : window))
   return { ...saved, windows, calmMs: Math.max(saved.calmMs, MINUTE_MS) }
 }
 

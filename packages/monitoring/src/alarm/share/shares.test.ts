@@ -52,7 +52,7 @@ async function pass(seconds) {
     await fleet.clock.advance(2000)
     await new Promise(setImmediate)
   }
-  return seen.reduce((sum, one) => sum + 2 * (one?.share ?? 0), 0)
+  return seen.reduce((sum, step) => sum + 2 * (step?.share ?? 0), 0)
 }
 
 const dead = () => true

@@ -1,7 +1,7 @@
 import { copyTable, type EndpointIndex, type Fleet } from '@windrose/fleet'
 import type { Service } from '@windrose/steering'
 import { type Clock, TimeSlice, Value } from '@windrose/system'
-import { listReports, type Watched } from '../reports.ts'
+import { listReports, type WatchedFleet } from '../reports.ts'
 import { CountedResults } from './counted-results.ts'
 import type { RecalledTimers } from './saved-timers.ts'
 import { hasNewAnswers, ServiceMeter, type ServiceStep } from './service-meter.ts'
@@ -9,7 +9,7 @@ import type { ServiceShare, ShareStep } from './share-step.ts'
 import { MINUTE_MS } from './share-timer.ts'
 
 export interface SharesOptions extends Pick<ServiceStep, 'readings' | 'clients' | 'isOnTrial' | 'countAnswers'> {
-  readonly fleet: Watched & Pick<Fleet, 'overrides'>
+  readonly fleet: WatchedFleet & Pick<Fleet, 'overrides'>
   readonly clock: Clock
   readonly recalled: RecalledTimers
 }
@@ -23,7 +23,7 @@ export interface SharesOptions extends Pick<ServiceStep, 'readings' | 'clients' 
  *   share-timer.ts       whether that is a page
  *   service-meter.ts     the share of the service, by the answers to each client
  */
-export class Shares {
+export class FailedShares {
   /** By name: the services that have had failures or new answers lately. */
   readonly meters: Map<string, ServiceMeter>
   readonly #services = new Map<string, ServiceShare>()

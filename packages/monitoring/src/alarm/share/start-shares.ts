@@ -1,14 +1,17 @@
 import type { Metric, Server } from '@windrose/core'
 import { lacksContact } from '@windrose/fleet'
 import { listTimers, recallTimers } from './saved-timers.ts'
-import { Shares, type SharesOptions } from './shares.ts'
+import { FailedShares, type SharesOptions } from './shares.ts'
 
 /** Gives the shares their file and their metric. The caller gives them their beat. */
-export function startShares(server: Server, options: Omit<SharesOptions, 'fleet' | 'clock' | 'recalled'>): Shares {
+export function startShares(
+  server: Server,
+  options: Omit<SharesOptions, 'fleet' | 'clock' | 'recalled'>,
+): FailedShares {
   const { host, fleet, lifecycle, log } = server
   const file = server.stateFile('failed-shares.json')
   const recalled = recallTimers(file.load(log), host.clock.wallMs())
-  const shares = new Shares({ ...options, fleet, clock: host.clock, recalled })
+  const shares = new FailedShares({ ...options, fleet, clock: host.clock, recalled })
   let saved = { step: shares.steps.current, isEmpty: recalled.size === 0 }
 
   const save = async (): Promise<void> => {
@@ -28,7 +31,7 @@ export function startShares(server: Server, options: Omit<SharesOptions, 'fleet'
 
 const SAVE_MS = 10_000
 
-const SHARE_METRICS: readonly Metric<() => Shares['recent']>[] = [
+const SHARE_METRICS: readonly Metric<() => FailedShares['recent']>[] = [
   {
     name: 'windrose_service_failed_requests_ratio',
     type: 'gauge',

@@ -1,11 +1,11 @@
-import { type BlockRow, coveredMsOf, isWhole } from '../blocks.ts'
+import { type BlockRow, coveredMsOf, isWholeBlock } from '../blocks.ts'
 import { DAY_MS } from '../tally.ts'
 
 /**
  * How much of a day a server has, summed over its services. These numbers stay the same while the day goes on without a gap, so a
  * healthy fleet has nothing new to tell.
  */
-export interface Coverage {
+export interface DayCoverage {
   /** The services that are being measured, or were at the end of the day. */
   readonly services: number
   /** What the day lacks, if all these services had been measured since its start. Removed services can make it negative. */
@@ -15,10 +15,10 @@ export interface Coverage {
 }
 
 /** The coverage of a day without data. */
-export const NO_COVERAGE: Coverage = { services: 0, missingMs: 0, gaps: 0 }
+export const NO_COVERAGE: DayCoverage = { services: 0, missingMs: 0, gaps: 0 }
 
 /** The coverage of the first `until` milliseconds of a day. `measuring` is the number of services with data, if the day still goes on. */
-export function findCoverage(rows: readonly BlockRow[], until: number, measuring: number): Coverage {
+export function findCoverage(rows: readonly BlockRow[], until: number, measuring: number): DayCoverage {
   let coveredMs = 0
   let gaps = 0
   let lasting = 0
@@ -27,7 +27,7 @@ export function findCoverage(rows: readonly BlockRow[], until: number, measuring
     for (const block of blocks) {
       if (block.to > until) break
       coveredMs += coveredMsOf(block)
-      if (block.from > end || !isWhole(block)) gaps += block.from / 1000
+      if (block.from > end || !isWholeBlock(block)) gaps += block.from / 1000
       end = block.to
     }
     if (end === DAY_MS) lasting++
@@ -37,20 +37,20 @@ export function findCoverage(rows: readonly BlockRow[], until: number, measuring
 }
 
 /** How many milliseconds the other server has more, in the first `until` milliseconds of the day. */
-export function leadMsOf(other: Coverage, own: Coverage, until: number): number {
+export function leadMsOf(other: DayCoverage, own: DayCoverage, until: number): number {
   return (other.services - own.services) * until - (other.missingMs - own.missingMs)
 }
 
 /** Converts coverages to their form in the stores and in the state file. A later release may add to the end of each entry. */
-export function printCoverages(days: Iterable<readonly [number, Coverage]>): readonly (readonly number[])[] {
+export function serializeCoverages(days: Iterable<readonly [number, DayCoverage]>): readonly (readonly number[])[] {
   return [...days]
     .sort(([a], [b]) => b - a)
     .map(([day, { services, missingMs, gaps }]) => [day / DAY_MS, services, missingMs, gaps])
 }
 
 /** Reads the first `max` entries, and skips those that are malformed. */
-export function readCoverages(value: unknown, max: number): Map<number, Coverage> {
-  const days = new Map<number, Coverage>()
+export function readCoverages(value: unknown, max: number): Map<number, DayCoverage> {
+  const days = new Map<number, DayCoverage>()
   for (const entry of Array.isArray(value) ? value.slice(0, max) : []) {
     const [number, services, missingMs, gaps] = Array.isArray(entry) ? entry : []
     if ([number, services, missingMs, gaps].every(Number.isSafeInteger))

@@ -2,11 +2,11 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { gunzipSync, gzipSync } from 'node:zlib'
-import { dayOf } from '@windrose/history'
+import { utcDayOf } from '@windrose/history'
 import { realCompression } from '@windrose/server/host/real-host'
 import { realClock, realDisk, StateFile } from '@windrose/system'
 import { DayFiles } from '../day-files.ts'
-import { Days } from '../days.ts'
+import { AvailabilityDays } from '../days.ts'
 import { ShareRecorder } from '../share-recorder.ts'
 import { sumServices } from '../sum-days.ts'
 import { DAY_MS } from '../tally.ts'
@@ -26,7 +26,7 @@ beforeEach(() => {
 })
 afterEach(() => rmSync(folder, { recursive: true }))
 
-const fileOf = (name, day) => join(folder, name, 'availability', `${dayOf(day)}.jsonl.gz`)
+const fileOf = (name, day) => join(folder, name, 'availability', `${utcDayOf(day)}.jsonl.gz`)
 
 /** Writes a day without times. */
 function writeDay(name, day, measuredMs, lostMs = 0) {
@@ -40,17 +40,17 @@ function start(name, disk = realDisk) {
   const log = { warn: ({ event }) => events.push(event) }
   const files = new DayFiles({ clock, disk, compression: realCompression }, join(folder, name))
   const around = { clock, incidents: { all: [] }, teamOf: () => undefined }
-  const recorder = new ShareRecorder(new Days(files, log, clock), around)
-  const one = { key: `server:${name}/ns`, recorder, failed: 0, body: undefined, respond: (body) => body }
+  const recorder = new ShareRecorder(new AvailabilityDays(files, log, clock), around)
+  const member = { key: `server:${name}/ns`, recorder, failed: 0, body: undefined, respond: (body) => body }
   const share = (_, { read }) => ({
     of: (key) => fleet.get(key).body && read(fleet.get(key).body),
     publish: (body) => {
-      one.body = one.respond(JSON.parse(JSON.stringify(body)))
+      member.body = member.respond(JSON.parse(JSON.stringify(body)))
       if (body.request) requests.set(body.request.id, body.request)
     },
   })
-  const others = () => [...fleet.keys()].filter((key) => key !== one.key)
-  one.exchange = new DayExchange(
+  const others = () => [...fleet.keys()].filter((key) => key !== member.key)
+  member.exchange = new DayExchange(
     {
       ...{ id: `${name}/ns`, self: { vantage: name, name: 'ns' }, log, host: { clock } },
       lifecycle: { ownsState: { current: true }, stopping: new AbortController().signal },
@@ -64,13 +64,13 @@ function start(name, disk = realDisk) {
     },
     recorder,
   )
-  one.report = async (from = 0, to = now) => {
+  member.report = async (from = 0, to = now) => {
     recorder.settle()
     const question = { from, to, present: new Set(['web']), isWanted: () => true, aliases: new Map() }
     return (await sumServices(recorder.days, clock, question)).services[0]
   }
-  fleet.set(one.key, one)
-  return one
+  fleet.set(member.key, member)
+  return member
 }
 
 async function stop({ key, recorder }) {
@@ -209,9 +209,9 @@ test('a day with a gap loses its blocks after a week, and a later start does not
   await stop(first)
   const hasBlocksAfter = async (days, disk) => {
     now += days * DAY_MS
-    const one = start('fra', disk)
+    const first = start('fra', disk)
     await pass(20)
-    await stop(one)
+    await stop(first)
     return gunzipSync(readFileSync(fileOf('fra', TODAY))).includes('\t')
   }
   expect([await hasBlocksAfter(7), await hasBlocksAfter(1)]).toEqual([true, false])

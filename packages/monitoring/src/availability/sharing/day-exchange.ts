@@ -1,10 +1,10 @@
 import type { Server } from '@windrose/core'
 import { CLOCK_TOLERANCE_MS, type SharedPart } from '@windrose/fleet'
-import { dayOf } from '@windrose/history'
+import { utcDayOf } from '@windrose/history'
 import { writerKey } from '@windrose/system'
 import { allowDiskError, DAYS_KEPT } from '../day-files.ts'
 import type { ShareRecorder } from '../share-recorder.ts'
-import { printCoverages } from './coverage.ts'
+import { serializeCoverages } from './coverage.ts'
 import { DayIndex } from './day-index.ts'
 import {
   type DayRequest,
@@ -15,8 +15,8 @@ import {
   RESPONSES_MAX,
   readDaysPart,
 } from './days-part.ts'
-import { fillGaps } from './fill-gaps.ts'
-import { type Want, WantedDays } from './wanted-days.ts'
+import { fillDayGaps } from './fill-gaps.ts'
+import { type WantedDay, WantedDays } from './wanted-days.ts'
 
 /** A response ends with the day that passes this length. While the responses have it together, further requests wait. */
 const RESPONSE_LENGTH = 512 * 1024
@@ -32,7 +32,7 @@ export class DayExchange {
   readonly #index: DayIndex
   readonly #wanted = new WantedDays()
   readonly #part: SharedPart<DaysPart>
-  #open: { readonly request: DayRequest; readonly wants: readonly Want[]; readonly at: number } | undefined
+  #open: { readonly request: DayRequest; readonly wants: readonly WantedDay[]; readonly at: number } | undefined
   #responses: readonly DayResponse[] = []
   /** The open request and the responses, as they were last published. */
   #publishedIds = ''
@@ -96,15 +96,17 @@ export class DayExchange {
     return true
   }
 
-  async #take({ day, server }: Want, packed: Uint8Array): Promise<void> {
+  async #take({ day, server }: WantedDay, packed: Uint8Array): Promise<void> {
     const { days } = this.#recorder
     const rows = await days.files.unpackForeign(packed, day)
     if (rows === 'damaged') {
-      const message = `availability of ${dayOf(day)} from ${server} ignored: it is damaged or too large`
+      const message = `availability of ${utcDayOf(day)} from ${server} ignored: it is damaged or too large`
       this.#server.log.warn({ event: 'entry_refused', key: server }, message)
       return
     }
-    await days.merge(day, rows, (own, other) => fillGaps(own, other, this.#recorder.slot - day)).catch(allowDiskError)
+    await days
+      .merge(day, rows, (own, other) => fillDayGaps(own, other, this.#recorder.slot - day))
+      .catch(allowDiskError)
   }
 
   #request(): void {
@@ -120,9 +122,9 @@ export class DayExchange {
   async #respond(others: ReadonlyMap<string, DaysPart>): Promise<void> {
     const self = writerKey({ kind: 'server', ...this.#server.self })
     const requests = [...others.values()].flatMap(({ request }) => (request?.to === self ? request : []))
-    this.#responses = this.#responses.filter((one) => requests.some(({ id }) => id === one.id))
+    this.#responses = this.#responses.filter((response) => requests.some(({ id }) => id === response.id))
     for (const { id, days } of requests) {
-      if (this.#responses.some((one) => one.id === id)) continue
+      if (this.#responses.some((response) => response.id === id)) continue
       const length = lengthOf(this.#responses.flatMap(({ files }) => files))
       if (length >= RESPONSE_LENGTH || this.#responses.length >= RESPONSES_MAX) return
       // The other server needs to know which incident has cost what.
@@ -144,8 +146,8 @@ export class DayExchange {
     const request = this.#open?.request
     const responses = this.#responses
     const { coverages, until } = this.#index
-    const has = printCoverages([...coverages].filter(([day]) => day <= until)).slice(0, DAYS_KEPT)
-    const ids = [request, ...responses].map((one) => one?.id).join('\n')
+    const has = serializeCoverages([...coverages].filter(([day]) => day <= until)).slice(0, DAYS_KEPT)
+    const ids = [request, ...responses].map((message) => message?.id).join('\n')
     this.#part.publish({ has, request, responses }, ids !== this.#publishedIds)
     this.#publishedIds = ids
   }

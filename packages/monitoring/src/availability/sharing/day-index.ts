@@ -2,7 +2,7 @@ import type { Log, StateFile } from '@windrose/system'
 import { allowDiskError, DAYS_KEPT } from '../day-files.ts'
 import type { ShareRecorder } from '../share-recorder.ts'
 import { DAY_MS } from '../tally.ts'
-import { type Coverage, findCoverage, printCoverages, readCoverages } from './coverage.ts'
+import { type DayCoverage, findCoverage, readCoverages, serializeCoverages } from './coverage.ts'
 
 /** For this long a day with gaps keeps its blocks. Servers that can meet have met by then. */
 const BLOCKS_KEPT_MS = 7 * DAY_MS
@@ -11,11 +11,11 @@ const BLOCKS_KEPT_MS = 7 * DAY_MS
 export class DayIndex {
   /** The time up to which `coverages` are counted, in epoch milliseconds. */
   until = 0
-  readonly coverages: Map<number, Coverage> = new Map()
+  readonly coverages: Map<number, DayCoverage> = new Map()
   readonly #recorder: ShareRecorder
   readonly #file: StateFile
   /** It is read at the start, because a later read would stop the thread if the disk hangs. */
-  readonly #saved: ReadonlyMap<number, Coverage>
+  readonly #saved: ReadonlyMap<number, DayCoverage>
   #isLoaded = false
 
   constructor(recorder: ShareRecorder, file: StateFile, log: Log) {
@@ -54,7 +54,7 @@ export class DayIndex {
     const kept = await days.files.list().catch(allowDiskError)
     for (const day of this.coverages.keys()) if (day < (kept?.[0] ?? 0)) this.coverages.delete(day)
     const past = [...this.coverages].filter(([day]) => day + DAY_MS <= slot)
-    if (!signal.aborted) await this.#file.save(() => ({ days: printCoverages(past) })).catch(allowDiskError)
+    if (!signal.aborted) await this.#file.save(() => ({ days: serializeCoverages(past) })).catch(allowDiskError)
   }
 
   async #load(): Promise<void> {

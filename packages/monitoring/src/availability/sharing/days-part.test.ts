@@ -4,7 +4,7 @@ import { FILE_LENGTH_MAX, readDaysPart } from './days-part.ts'
 
 test('any body reads as a part with numbers and strings in their places', async () => {
   const any = fc.jsonValue({ maxDepth: 2 })
-  const listOf = (one) => fc.oneof(any, fc.array(fc.oneof(any, one)))
+  const listOf = (element) => fc.oneof(any, fc.array(fc.oneof(any, element)))
   const text = fc.oneof(any, fc.string())
   const body = fc.record({
     has: listOf(listOf(fc.integer())),
@@ -16,7 +16,7 @@ test('any body reads as a part with numbers and strings in their places', async 
       const { has, request = { id: '', to: '', days: [] }, responses } = readDaysPart(given)
       const numbers = [...has.keys(), ...[...has.values()].flatMap(Object.values), ...request.days]
       const texts = [request.id, request.to, ...responses.flatMap(({ id, files }) => [id, ...files])]
-      assert.ok(numbers.every(Number.isFinite) && texts.every((one) => typeof one === 'string'))
+      assert.ok(numbers.every(Number.isFinite) && texts.every((text) => typeof text === 'string'))
     }),
   )
 })

@@ -1,10 +1,10 @@
 import { fieldsOf } from '@windrose/fleet'
 import { DAYS_KEPT } from '../day-files.ts'
-import { type Coverage, readCoverages } from './coverage.ts'
+import { type DayCoverage, readCoverages } from './coverage.ts'
 
 /** What a server publishes about its history. Days are the epoch milliseconds of their start. */
 export interface DaysPart {
-  readonly has: ReadonlyMap<number, Coverage>
+  readonly has: ReadonlyMap<number, DayCoverage>
   /** A server has at most one request at a time. */
   readonly request: DayRequest | undefined
   readonly responses: readonly DayResponse[]
@@ -40,8 +40,8 @@ export function readDaysPart(body: unknown): DaysPart {
   return {
     has: readCoverages(has, DAYS_KEPT),
     request: readRequest(request),
-    responses: firstOf(responses, RESPONSES_MAX).flatMap((one) => {
-      const { id, files } = fieldsOf(one)
+    responses: firstOf(responses, RESPONSES_MAX).flatMap((response) => {
+      const { id, files } = fieldsOf(response)
       return typeof id === 'string' ? { id, files: firstOf(files, REQUESTED_DAYS_MAX).map(readFile) } : []
     }),
   }

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict'
 import fc from 'fast-check'
 import { addBlock, BLOCKS_MAX, SLOT_MS, sumBlocks } from '../blocks.ts'
-import { DAY_MS, newTally } from '../tally.ts'
+import { createTally, DAY_MS } from '../tally.ts'
 import { findCoverage, leadMsOf } from './coverage.ts'
-import { fillGaps } from './fill-gaps.ts'
+import { fillDayGaps } from './fill-gaps.ts'
 
 const SLOTS = DAY_MS / SLOT_MS
 
@@ -11,7 +11,7 @@ const SLOTS = DAY_MS / SLOT_MS
 function measure(slots: number, isMeasured: (slot: number) => boolean, team: string | null = null) {
   const blocks = []
   for (let slot = 0; slot < slots; slot++) {
-    const tally = { ...newTally(), measuredMs: SLOT_MS, lostMs: slot }
+    const tally = { ...createTally(), measuredMs: SLOT_MS, lostMs: slot }
     if (isMeasured(slot)) addBlock(blocks, { from: slot * SLOT_MS, to: (slot + 1) * SLOT_MS, tally })
   }
   return blocks.length === 0 ? [] : [{ service: 'web', team, blocks }]
@@ -27,7 +27,7 @@ test('two servers with different gaps end up with each slot that one of them has
       const isOwn = outside(ownGaps)
       const isOther = outside(otherGaps)
       const own = measure(slots, isOwn)
-      const filled = fillGaps(own, measure(slots, isOther), DAY_MS) ?? own
+      const filled = fillDayGaps(own, measure(slots, isOther), DAY_MS) ?? own
       assert.deepEqual(
         filled,
         measure(slots, (slot) => isOwn(slot) || isOther(slot)),
@@ -40,7 +40,7 @@ test('a server with very many gaps keeps few blocks, loses no counts, and takes 
   const own = measure(SLOTS, (slot) => slot % 7 > 0)
   expect([own[0].blocks.length, totalOf(own).measuredMs]).toEqual([BLOCKS_MAX, 7405 * SLOT_MS])
   expect(
-    fillGaps(
+    fillDayGaps(
       own,
       measure(SLOTS, () => true),
       DAY_MS,
@@ -54,7 +54,7 @@ test('a day without a gap has at most 14 blocks', () => {
 
 test('a server keeps its own figures for the time that both have measured', () => {
   expect(
-    fillGaps(
+    fillDayGaps(
       measure(100, () => true),
       measure(100, () => true),
       DAY_MS,
@@ -65,7 +65,7 @@ test('a server keeps its own figures for the time that both have measured', () =
 test('a server takes nothing for a time that it still counts', () => {
   expect(
     totalOf(
-      fillGaps(
+      fillDayGaps(
         [],
         measure(12, () => true),
         11 * SLOT_MS,
@@ -79,7 +79,7 @@ test('a service that has changed its team at different times on two servers coun
     ...measure(at, (slot) => slot >= from, 'shop'),
     ...measure(64, (slot) => slot >= at, 'mail'),
   ]
-  expect(totalOf(fillGaps(teams(5, 20), teams(0, 41), DAY_MS))).toMatchObject({
+  expect(totalOf(fillDayGaps(teams(5, 20), teams(0, 41), DAY_MS))).toMatchObject({
     measuredMs: 64 * SLOT_MS,
     lostMs: 2016,
   })
@@ -89,7 +89,7 @@ test('time that another server has counted twice does not replace a whole block'
   const other = measure(4, () => true)
   addBlock(other[0].blocks, measure(1, () => true)[0].blocks[0])
   expect(
-    fillGaps(
+    fillDayGaps(
       measure(4, () => true),
       other,
       DAY_MS,
@@ -110,14 +110,14 @@ test.each(['lostMs', 'lastResortMs'])('filling a short gap keeps the %s that onl
   own[0].blocks[0].tally[field] += 9000
   if (field === 'lastResortMs') own[0].blocks[0].tally.measuredMs -= 9000
   const before = totalOf(own)
-  const filled = fillGaps(
+  const filled = fillDayGaps(
     own,
     measure(64, () => true),
     DAY_MS,
   )
   expect(totalOf(filled)).toEqual({ ...before, measuredMs: before.measuredMs + SLOT_MS })
   expect(
-    fillGaps(
+    fillDayGaps(
       filled,
       measure(64, () => true),
       DAY_MS,

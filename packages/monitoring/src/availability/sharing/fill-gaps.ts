@@ -1,10 +1,10 @@
 import { maxOf } from '@windrose/system'
-import { addBlock, type Block, type BlockRow, coveredMsOf } from '../blocks.ts'
-import { newTally } from '../tally.ts'
+import { addBlock, type BlockRow, coveredMsOf, type TimeBlock } from '../blocks.ts'
+import { createTally } from '../tally.ts'
 
 interface Candidate {
   readonly row: BlockRow
-  readonly block: Block
+  readonly block: TimeBlock
   readonly isOwn: boolean
 }
 
@@ -15,7 +15,7 @@ interface Candidate {
  *
  * Returns undefined if the other server has nothing to add. Otherwise the result owns the tallies of both lists.
  */
-export function fillGaps(
+export function fillDayGaps(
   own: readonly BlockRow[],
   other: readonly BlockRow[],
   until: number,
@@ -31,7 +31,7 @@ export function fillGaps(
   })
   if (chosen.every(({ isOwn }) => isOwn)) return undefined
   return [...Map.groupBy(chosen, ({ row }) => row.team)].map(([team, ofTeam]) => {
-    const blocks: Block[] = []
+    const blocks: TimeBlock[] = []
     for (const { block } of ofTeam) addBlock(blocks, block)
     return { service: ofTeam[0]!.row.service, team, blocks }
   })
@@ -48,7 +48,7 @@ function harmOf(some: readonly Candidate[]): number {
 function padding(piece: readonly Candidate[], row: BlockRow, measuredMs: number): Candidate {
   const from = piece[0]!.block.from
   const to = maxOf(piece.map(({ block }) => block.to))
-  return { row, block: { from, to, tally: { ...newTally(), measuredMs } }, isOwn: false }
+  return { row, block: { from, to, tally: { ...createTally(), measuredMs } }, isOwn: false }
 }
 
 function listCandidates(rows: readonly BlockRow[], isOwn: boolean): readonly Candidate[] {
@@ -59,10 +59,10 @@ function listCandidates(rows: readonly BlockRow[], isOwn: boolean): readonly Can
 function splitPieces(candidates: Candidate[]): readonly (readonly Candidate[])[] {
   const pieces: Candidate[][] = []
   let end = 0
-  for (const one of candidates.sort((a, b) => a.block.from - b.block.from)) {
-    if (one.block.from >= end) pieces.push([])
-    pieces.at(-1)!.push(one)
-    end = Math.max(end, one.block.to)
+  for (const candidate of candidates.sort((a, b) => a.block.from - b.block.from)) {
+    if (candidate.block.from >= end) pieces.push([])
+    pieces.at(-1)!.push(candidate)
+    end = Math.max(end, candidate.block.to)
   }
   return pieces
 }

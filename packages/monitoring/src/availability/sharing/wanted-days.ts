@@ -1,10 +1,10 @@
 import { DAYS_KEPT } from '../day-files.ts'
 import { DAY_MS, startOfDay } from '../tally.ts'
-import { type Coverage, leadMsOf, NO_COVERAGE } from './coverage.ts'
+import { type DayCoverage, leadMsOf, NO_COVERAGE } from './coverage.ts'
 import type { DayIndex } from './day-index.ts'
 
 /** A day for which another server has data that this one lacks. */
-export interface Want {
+export interface WantedDay {
   /** The key of that server. */
   readonly server: string
   readonly day: number
@@ -36,16 +36,16 @@ const HALF_LIFE_MS = 600_000
 /** Decides which days to request from whom. A day that no server has measured better is never requested. */
 export class WantedDays {
   /** The newest day first, and for each day the server with the most. */
-  all: readonly Want[] = []
+  all: readonly WantedDay[] = []
   readonly #attempts = new Map<string, Attempts>()
 
   /** Finds the days that others have measured better. `others` has the coverages of the servers that are heard, by their keys. */
   update(
     index: Pick<DayIndex, 'coverages' | 'until' | 'elapsedOf'>,
-    others: ReadonlyMap<string, ReadonlyMap<number, Coverage>>,
+    others: ReadonlyMap<string, ReadonlyMap<number, DayCoverage>>,
   ): void {
     const oldest = startOfDay(index.until) - (DAYS_KEPT - 1) * DAY_MS
-    const wants: Want[] = []
+    const wants: WantedDay[] = []
     for (const [server, coverages] of others) {
       for (const [day, other] of coverages) {
         if (day < oldest || day >= index.until) continue
@@ -58,30 +58,30 @@ export class WantedDays {
     }
     this.all = wants.sort((a, b) => b.day - a.day || b.leadMs - a.leadMs)
     // A gap that lasts is filled again and again, so the attempts of today outlast their want.
-    const keys = new Set(wants.map(keyOf))
+    const keys = new Set(wants.map(wantKey))
     for (const key of this.#attempts.keys())
       if (!keys.has(key) && !key.startsWith(`${startOfDay(index.until)} `)) this.#attempts.delete(key)
   }
 
   /** At most `max` wants of one server that are due. */
-  choose(now: number, max: number): readonly Want[] {
+  choose(now: number, max: number): readonly WantedDay[] {
     const due = this.all.filter((want) => this.#isDue(want, now))
     // The server that was asked longest ago comes first, so one that never responds holds up no other.
-    const askedAt = (want: Want): number => this.#attempts.get(keyOf(want))?.lastAt ?? -1
+    const askedAt = (want: WantedDay): number => this.#attempts.get(wantKey(want))?.lastAt ?? -1
     const [first] = due.toSorted((a, b) => askedAt(a) - askedAt(b))
     return due.filter(({ server }) => server === first!.server).slice(0, max)
   }
 
   /** Call it when a request for a day has got its response, or has timed out. */
-  noteAttempt(want: Want, now: number, isAnswered: boolean): void {
-    const known = this.#attempts.get(keyOf(want))
+  noteAttempt(want: WantedDay, now: number, isAnswered: boolean): void {
+    const known = this.#attempts.get(wantKey(want))
     const firstAt = known?.state === want.state ? known.firstAt : now
     const recent = 1 + (known === undefined ? 0 : known.recent * 0.5 ** ((now - known.lastAt) / HALF_LIFE_MS))
-    this.#attempts.set(keyOf(want), { state: want.state, firstAt, lastAt: now, isAnswered, recent })
+    this.#attempts.set(wantKey(want), { state: want.state, firstAt, lastAt: now, isAnswered, recent })
   }
 
-  #isDue(want: Want, now: number): boolean {
-    const known = this.#attempts.get(keyOf(want))
+  #isDue(want: WantedDay, now: number): boolean {
+    const known = this.#attempts.get(wantKey(want))
     if (known === undefined) return true
     // The data of one service may come and go all day, and each response has all services.
     if (known.state !== want.state)
@@ -91,6 +91,6 @@ export class WantedDays {
   }
 }
 
-function keyOf({ day, server }: Want): string {
+function wantKey({ day, server }: WantedDay): string {
   return `${day} ${server}`
 }

@@ -3,7 +3,7 @@ import {
   describeFailures,
   episodeOf,
   type Fleet,
-  isEarly,
+  isEpisodeEarly,
   type PoolRecord,
   type UnservedSubject,
 } from '@windrose/fleet'
@@ -28,12 +28,12 @@ import {
 import { elapsedMs, type WallTime } from '@windrose/system'
 import type { Cause } from '../periods.ts'
 import type { AvoidedPool } from '../step-incidents.ts'
-import { findLoss, isReplaced } from './last-addresses.ts'
+import { findLastServingPool, isReplaced } from './last-addresses.ts'
 import { reachOf } from './reach.ts'
 import type { TurnTimes } from './turn-times.ts'
 
 /** What the services share when they are read. */
-export interface Reading {
+export interface PoolReadContext {
   readonly fleet: Fleet
   readonly at: WallTime
   readonly turns: TurnTimes
@@ -51,7 +51,7 @@ export interface Reading {
 }
 
 /** The sites at which a service has a pool in trouble, or on which its clients without a healthy address depend. */
-export function findAvoided(service: Service, reading: Reading): readonly AvoidedPool[] {
+export function findAvoided(service: Service, reading: PoolReadContext): readonly AvoidedPool[] {
   const { endpointIndex, verdicts } = reading.fleet
   const bySite = Map.groupBy(verdicts.records.poolsOf(service), ({ site }) => site)
   const troubles = new Map(findTroubles(service, reading))
@@ -66,11 +66,13 @@ export function findAvoided(service: Service, reading: Reading): readonly Avoide
       troubles.set(site, { hasFailed, isKeptOut: false })
   }
   const isAnnounced = reading.announced.has(service.name)
-  const unserved = reading.fleet.unservedOf(service).map((one) => ({ ...one, ...findSites(one, bySite, troubles) }))
-  const sites = new Set([...troubles.keys(), ...unserved.flatMap((one) => one.sites)])
+  const unserved = reading.fleet
+    .unservedOf(service)
+    .map((subject) => ({ ...subject, ...findSites(subject, bySite, troubles) }))
+  const sites = new Set([...troubles.keys(), ...unserved.flatMap((subject) => subject.sites)])
   return [...sites].map((site) => {
     const clients = unserved
-      .filter((one) => one.sites.includes(site))
+      .filter((subject) => subject.sites.includes(site))
       .map(({ subject, groups, cause }) => ({
         clients: subject,
         groups: groups.map(({ dependants, family }) => `${family} ${dependants.area ?? ''}`),
@@ -87,15 +89,21 @@ export function findAvoided(service: Service, reading: Reading): readonly Avoide
 }
 
 /** A pool that is avoided as unreliable has failed in part. Its score does not tell when the failures began. */
-function withUnreliable(pool: AvoidedPool, endpoints: readonly Endpoint[], { fleet, at }: Reading): AvoidedPool {
-  const percent = endpoints.map((one) => fleet.verdicts.unreliable.avoidedFor(one)).find((one) => one !== undefined)
+function withUnreliable(
+  pool: AvoidedPool,
+  endpoints: readonly Endpoint[],
+  { fleet, at }: PoolReadContext,
+): AvoidedPool {
+  const percent = endpoints
+    .map((endpoint) => fleet.verdicts.unreliable.avoidedFor(endpoint))
+    .find((share) => share !== undefined)
   if (percent === undefined) return pool
   const cause = { reason: describeFailures(percent), awaitsReason: false }
   const began = { earliest: null, latest: at }
   return { ...pool, failure: 'partial', isPartial: true, isUnreliable: true, hasDead: true, cause, began }
 }
 
-function indexOfSite(site: string, { fleet }: Reading): number {
+function indexOfSite(site: string, { fleet }: PoolReadContext): number {
   return fleet.endpointIndex.configuration.sites.findIndex(({ name }) => name === site)
 }
 
@@ -106,7 +114,7 @@ interface Trouble {
 }
 
 /** By site. The clients of a service also move when a pool of a nested service fails. */
-function findTroubles(service: Service, reading: Reading): ReadonlyMap<string, Trouble> {
+function findTroubles(service: Service, reading: PoolReadContext): ReadonlyMap<string, Trouble> {
   const inner = service.pools.flatMap(({ nested, isLastResort }) =>
     nested === undefined || isLastResort || nested.weight === 0 ? [] : [...findTroubles(nested.service, reading)],
   )
@@ -128,12 +136,12 @@ function ownPoolAt({ pools }: Service, site: string): Service['pools'][number] |
 }
 
 /** A pool that is merely too small has no failure to report: it is the problem `pool_too_small`. */
-function findOwnTroubles(service: Service, { fleet, unheld, unforced }: Reading): ReadonlyMap<string, Trouble> {
+function findOwnTroubles(service: Service, { fleet, unheld, unforced }: PoolReadContext): ReadonlyMap<string, Trouble> {
   const { health } = fleet.endpointIndex.table
   const troubles = new Map<string, Trouble>()
   const ill = service.pools
     .entries()
-    .filter(([, pool]) => pool.endpoints.some(({ index }) => isIll(healthOf(health, index))))
+    .filter(([, pool]) => pool.endpoints.some(({ index }) => isDownOrFlapping(healthOf(health, index))))
     .toArray()
   if (ill.length === 0) return troubles
   const byChecks = poolHealth(service, unforced())
@@ -145,7 +153,7 @@ function findOwnTroubles(service: Service, { fleet, unheld, unforced }: Reading)
     if (pool.state === 'avoided' && isOnlySuspected(endpoints, fleet)) continue
     const { state } = inService[position]!
     // A pool is also avoided if only drains have left it below its `min_healthy`.
-    const flaps = endpoints.some((one) => isShownFlapping(healthOf(health, one.index)) && !isOut(one))
+    const flaps = endpoints.some((endpoint) => isShownFlapping(healthOf(health, endpoint.index)) && !isOut(endpoint))
     const isKeptOut = state !== 'failed' && (state !== 'avoided' || (!flaps && endpoints.some(isOut)))
     // If an operator keeps only some endpoints of a pool out, the others still serve its clients.
     const isServing = isKeptOut && endpoints.some(({ index }) => isHealthy(healthOf(unheld(), index)))
@@ -157,10 +165,12 @@ function findOwnTroubles(service: Service, { fleet, unheld, unforced }: Reading)
 /** Clients that leave on an early verdict may leave a mere burst. That is no incident until regular probes confirm it. */
 function isOnlySuspected(endpoints: readonly Endpoint[], { verdicts, clock }: Fleet): boolean {
   const now = clock.now()
-  const records = endpoints.map((one) => verdicts.records.of(one))
+  const records = endpoints.map((endpoint) => verdicts.records.of(endpoint))
   if (records.some(({ memory }) => now < memory.flapsUntil)) return false
-  const avoided = records.filter((one) => now < avoidedUntil(one))
-  return avoided.length > 0 && avoided.map(episodeOf).every((one) => one === undefined || isEarly(one))
+  const avoided = records.filter((record) => now < avoidedUntil(record))
+  return (
+    avoided.length > 0 && avoided.map(episodeOf).every((episode) => episode === undefined || isEpisodeEarly(episode))
+  )
 }
 
 function isTroubled({ state }: PoolHealth): boolean {
@@ -175,7 +185,7 @@ function findSites(
 ): { readonly sites: readonly string[]; readonly cause: string | undefined } {
   const pools = groups.flatMap(({ dependants, family }) =>
     dependants.pools.flatMap(({ pool, isLastResort, [family]: candidates }) => {
-      const lost = findLoss(bySite.get(pool.siteName) ?? [], family)
+      const lost = findLastServingPool(bySite.get(pool.siteName) ?? [], family)
       const matters = lost !== undefined || candidates.length > 0 || pool.endpoints.length === 0
       return matters && !isLastResort ? { site: pool.siteName, lost } : []
     }),
@@ -196,7 +206,7 @@ function describePool(
   site: string,
   { hasFailed, isKeptOut }: Trouble,
   unserved: AvoidedPool['unserved'],
-  reading: Reading,
+  reading: PoolReadContext,
 ): AvoidedPool {
   const { at, turns, repaired, causeOf } = reading
   const { endpointIndex } = reading.fleet
@@ -204,11 +214,11 @@ function describePool(
   const cellOf = ({ index }: Endpoint): EndpointHealth => healthOf(endpointIndex.table.health, index)
   const cells = endpoints.filter(({ weight }) => weight > 0).map(cellOf)
   const failures = endpoints
-    .filter((one) => cellOf(one).state === 'down')
+    .filter((endpoint) => cellOf(endpoint).state === 'down')
     .map((endpoint) => ({ endpoint, at: turns.firstFailureOf(endpoint) }))
     .sort((a, b) => a.at - b.at)
   // An endpoint that was down for days is not the start of this incident.
-  const first = failures.find((one) => at - one.at < TOGETHER_MS)
+  const first = failures.find((failure) => at - failure.at < TOGETHER_MS)
   // Passive endpoints are no help to clients that have no address.
   const failure = cells.some((cell) => (unserved.length === 0 ? isWorking(cell) : cell.state === 'up'))
     ? 'partial'
@@ -230,7 +240,7 @@ function describePool(
       if (failed !== undefined) return causeOf(failed.endpoint)
       if (hasFailed && cells.some(({ state }) => state === 'passive'))
         return { reason: 'its endpoints are passive, and no other is active', awaitsReason: false }
-      const successor = hasFailed && endpoints.find((one) => isNeverUp(cellOf(one)))
+      const successor = hasFailed && endpoints.find((endpoint) => isNeverUp(cellOf(endpoint)))
       if (successor)
         return {
           reason: `its remaining endpoints have never worked: ${causeOf(successor).reason}`,
@@ -265,7 +275,7 @@ function isPartial(cells: readonly EndpointHealth[]): boolean {
 }
 
 /** Whether an endpoint is down, or shown as flapping. */
-export function isIll(cell: EndpointHealth): boolean {
+export function isDownOrFlapping(cell: EndpointHealth): boolean {
   return cell.state === 'down' || isShownFlapping(cell)
 }
 

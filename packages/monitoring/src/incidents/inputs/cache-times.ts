@@ -38,7 +38,7 @@ export function followCacheTimes(
     const stability = service.pools.includes(pool)
       ? maxOf(pool.endpoints.map(({ index }) => healthOf(health, index).stability))
       : max
-    const isOut = avoided.some((one) => one.site === site && one.reach === 0)
+    const isOut = avoided.some((pool) => pool.site === site && pool.reach === 0)
     const ttlMs = Math.max(isOut ? 0 : 1000 * Math.max(1, min, Math.min(max, stability)), times.get(site)?.ttlMs ?? 0)
     times.set(site, { earlierUntil: cachedUntil(known, service, site, at), ttlMs })
   }

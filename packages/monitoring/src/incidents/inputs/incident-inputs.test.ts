@@ -1,9 +1,9 @@
 import { createTable, indexEndpoints } from '@windrose/fleet'
-import { incidentText } from '@windrose/messages'
+import { formatIncident } from '@windrose/messages'
 import type { Override } from '@windrose/overrides'
 import { configurationFor, EPOCH, passTogether, TestServer } from '../../../../fleet/src/testing/fleet.ts'
 import { SharedMemory } from '../../../../store/src/testing/memory-store.ts'
-import { type Incident, printIncident } from '../incident.ts'
+import { type Incident, toIncidentBody } from '../incident.ts'
 import { stepIncidents } from '../step-incidents.ts'
 import { IncidentInputsReader } from './incident-inputs.ts'
 
@@ -119,7 +119,7 @@ test('a site whose dead endpoints have left is up again only when a new one is s
   server.reload({ sites: ['iad', 'ord', 'fra'] })
   expect(poll().at(-1)).toMatchObject({ site: 'fra', upAt: undefined })
   server.see('up', 'up', 'up')
-  expect(incidentText(printIncident(poll().at(-1)))).toMatch(/^site fra is up again for web, after/)
+  expect(formatIncident(toIncidentBody(poll().at(-1)))).toMatch(/^site fra is up again for web, after/)
 })
 
 test('the incident of a pool that stays empty ends after an hour, and says why', async () => {
@@ -128,13 +128,13 @@ test('the incident of a pool that stays empty ends after an hour, and says why',
   await server.pass(3598)
   expect(poll().at(-1)).toMatchObject({ site: 'fra', upAt: undefined })
   await server.pass(2)
-  expect(incidentText(printIncident(poll().at(-1)))).toMatch(/^site fra has no endpoints left for web, after/)
+  expect(formatIncident(toIncidentBody(poll().at(-1)))).toMatch(/^site fra has no endpoints left for web, after/)
 })
 
 test('a site that is down and is forced up was forced, and is not up again', async () => {
   const { server, poll } = await loseFra()
   await server.fleet.override({ ...FORCED, action: 'up' })
-  expect(incidentText(printIncident(poll()[0]))).toMatch(/^site fra was forced up for web, after/)
+  expect(formatIncident(toIncidentBody(poll()[0]))).toMatch(/^site fra was forced up for web, after/)
 })
 
 test.each([

@@ -19,7 +19,7 @@ import { isPoolReference } from '@windrose/text'
 import type { ChangedServer } from '../incident.ts'
 import type { Cause } from '../periods.ts'
 import type { AvoidedPool, IncidentInputs } from '../step-incidents.ts'
-import { endpointsAt, findAvoided, isIll, isUndecidedAt, type Reading } from './avoided-pools.ts'
+import { endpointsAt, findAvoided, isDownOrFlapping, isUndecidedAt, type PoolReadContext } from './avoided-pools.ts'
 import { type CacheTimes, cachedUntil, followCacheTimes } from './cache-times.ts'
 import { TurnTimes } from './turn-times.ts'
 
@@ -101,7 +101,7 @@ export class IncidentInputsReader {
     }
   }
 
-  #readServices(reading: Reading): void {
+  #readServices(reading: PoolReadContext): void {
     const fleet = this.#fleet
     const { configuration, table } = fleet.endpointIndex
     const read = (service: Service): ReadService => {
@@ -143,7 +143,7 @@ function tablesOf({
   endpointIndex: { configuration, table },
   overrides,
   verdicts,
-}: Fleet): Pick<Reading, 'unheld' | 'unforced' | 'repaired'> {
+}: Fleet): Pick<PoolReadContext, 'unheld' | 'unforced' | 'repaired'> {
   const { rows } = verdicts.records
   const { health } = table
   const changed = (change: (cell: EndpointHealth, row: number) => EndpointHealth): (() => HealthTable) => {
@@ -160,7 +160,7 @@ function tablesOf({
     verdicts.memoryOf(configuration.endpoints[row]!.endpoint.id).passive === undefined ? UP : PASSIVE
   const repaired = (site: number): HealthTable => {
     const repair = (cell: EndpointHealth, row: number): EndpointHealth =>
-      isIll(cell) && configuration.endpoints[row]?.site === site ? wellCell(row) : cell
+      isDownOrFlapping(cell) && configuration.endpoints[row]?.site === site ? wellCell(row) : cell
     return bySite.getOrInsertComputed(site, () => mapHealth(health, repair))
   }
   return {

@@ -6,7 +6,7 @@ import { elapsedMs } from '@windrose/system'
 /* With nested services, one service can have several pools at a site. These functions read them as one. */
 
 /** The pool that had a site's last healthy address. Undefined if the site still has one, or if this process has never seen one. */
-export function findLoss(pools: readonly PoolRecord[], family: Family): FamilyRecord | undefined {
+export function findLastServingPool(pools: readonly PoolRecord[], family: Family): FamilyRecord | undefined {
   const [last] = pools.map((pool) => pool[family]).sort((a, b) => elapsedMs(a.servedUntil, b.servedUntil))
   return Number.isFinite(last?.servedUntil) ? last : undefined
 }
@@ -14,7 +14,7 @@ export function findLoss(pools: readonly PoolRecord[], family: Family): FamilyRe
 /** Whether a site has served, and now has only addresses of a family that have never worked. */
 export function isReplaced(pools: readonly PoolRecord[]): boolean {
   return FAMILIES.some((family) => {
-    const loss = findLoss(pools, family)
+    const loss = findLastServingPool(pools, family)
     if (loss === undefined) return false
     const listed = pools.map((pool) => pool[family]).filter(({ state }) => state !== 'empty')
     // After a long time without addresses, the next ones are a new start, and no replacement.

@@ -1,5 +1,5 @@
 import type { EndpointIndex } from '@windrose/fleet'
-import { FAMILIES, kindsAt } from '@windrose/guarantees'
+import { FAMILIES, representativesAt } from '@windrose/guarantees'
 import { decide, type HealthTable, type Service, type Variant } from '@windrose/steering'
 
 /**
@@ -15,7 +15,7 @@ export function reachOf(
   health: HealthTable,
   countsShares = false,
 ): number {
-  const answers = kindsAt(service, maps, site)
+  const answers = representativesAt(service, maps, site)
     .flatMap((kind) => FAMILIES.map((family) => decide(service, family, kind, health)))
     .filter(({ variants }) => variants.length > 0)
   const names = ({ endpoints }: Variant): boolean =>
@@ -23,7 +23,7 @@ export function reachOf(
   const reach = answers
     .filter(({ variants }) => variants.some(names))
     .map(({ variants }) =>
-      countsShares ? variants.reduce((left, one) => (names(one) ? left : left - one.share), 1) : 1,
+      countsShares ? variants.reduce((left, variant) => (names(variant) ? left : left - variant.share), 1) : 1,
     )
-  return reach.reduce((sum, one) => sum + one, 0) / Math.max(1, answers.length)
+  return reach.reduce((sum, share) => sum + share, 0) / Math.max(1, answers.length)
 }

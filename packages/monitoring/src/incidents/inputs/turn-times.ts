@@ -40,7 +40,9 @@ export class TurnTimes {
   /** When the first one recovered, of those endpoints that have just come up. */
   recoveryOf(endpoints: readonly Endpoint[]): Bounds {
     const { verdicts } = this.#fleet
-    const risen = endpoints.filter((one) => isAlive(verdicts.memoryOf(one.id)) && this.#hasJustTurned(one))
+    const risen = endpoints.filter(
+      (endpoint) => isAlive(verdicts.memoryOf(endpoint.id)) && this.#hasJustTurned(endpoint),
+    )
     const failures = risen.map((endpoint) => {
       const targets = this.#targetsOf(endpoint)
       const own = maxOf(targets.map(({ passedAt, failedAt }) => (passedAt > failedAt ? failedAt : NEVER)))

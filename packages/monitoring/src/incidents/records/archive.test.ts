@@ -1,6 +1,6 @@
 import { basename } from 'node:path'
 import { at, recordAt } from '../../testing/incident-records.ts'
-import { Archive, RECORDS_MAX, recordOf } from './archive.ts'
+import { IncidentArchive, parseKeptRecord, RECORDS_MAX } from './archive.ts'
 import { RecordExchange } from './record-exchange.ts'
 
 async function open(files = new Map()) {
@@ -12,7 +12,7 @@ async function open(files = new Map()) {
     replace: async (path, text) => files.set(basename(path), text),
     remove: async (path) => files.delete(basename(path)),
   }
-  const archive = new Archive({
+  const archive = new IncidentArchive({
     host: { disk },
     stateDir: '/state',
     damage: { report: (file) => warnings.push(file) },
@@ -40,7 +40,7 @@ test("a stored record is read in today's form, and keeps its text", async () => 
   const record = recordAt('ns1')
   const json = JSON.stringify({ ...record, incident: { ...record.incident, isRemoved: true } })
   const [kept] = (await open(new Map([['a.json', json]]))).archive.all
-  expect([kept.json, recordOf(kept).incident.services[0].endedAs]).toEqual([json, 'removed'])
+  expect([kept.json, parseKeptRecord(kept).incident.services[0].endedAs]).toEqual([json, 'removed'])
 })
 
 test('a record is written when a full disk has room again', async () => {
@@ -84,7 +84,7 @@ function exchange(...archives) {
   const exchanges = archives.map((archive, i) => new RecordExchange(fleets[i], archive))
   for (let beat = 0; beat < 20; beat++) {
     for (const fleet of fleets) fleet.replication.beats = beat
-    for (const one of exchanges) one.beat()
+    for (const exchange of exchanges) exchange.beat()
   }
   return published
 }

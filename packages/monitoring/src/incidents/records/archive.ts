@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { isDamage, type Server } from '@windrose/core'
 import { upgradeIncident } from '@windrose/migrations'
 import { minOf } from '@windrose/system'
-import { type IncidentRecord, readRecord } from './record.ts'
+import { type IncidentRecord, readIncidentRecord } from './record.ts'
 
 /** A record as text, which takes a fraction of the memory, with what it is found by. */
 export interface KeptRecord extends Pick<IncidentRecord, 'server' | 'savedAt' | 'isClockWrong'> {
@@ -35,7 +35,7 @@ const OCTETS_MAX = 32 * 1024 * 1024
 const NEARLY = 0.9
 
 /** The records of all servers, in memory and in a file for each. A disk that fails loses none while the process runs. */
-export class Archive {
+export class IncidentArchive {
   /** Grows with every change. */
   changes = 0
   isLoaded = false
@@ -63,7 +63,7 @@ export class Archive {
 
   /** Reads some records of one server ahead of `load`, which takes seconds if the archive is full. */
   async loadSome(server: string, ids: readonly string[]): Promise<void> {
-    for (const id of ids) await this.#read(join(this.#folder, `${keyOf(server, id)}.json`))
+    for (const id of ids) await this.#read(join(this.#folder, `${recordKey(server, id)}.json`))
   }
 
   async load(): Promise<void> {
@@ -82,7 +82,7 @@ export class Archive {
 
   /** Keeps a record, unless it has a later copy. */
   put(record: IncidentRecord): void {
-    const kept = keep(record)
+    const kept = toKeptRecord(record)
     if (!this.#take(kept)) return
     this.#unwritten.add(kept.key)
     void this.flush()
@@ -116,9 +116,9 @@ export class Archive {
   /** Returns the reason if the file is not usable. */
   async #read(file: string): Promise<string | undefined> {
     try {
-      const record = readRecord(String(await this.#server.host.disk.read(file)))
+      const record = readIncidentRecord(String(await this.#server.host.disk.read(file)))
       if (record === undefined) return 'it is not a valid record of an incident'
-      this.#take(keep(record))
+      this.#take(toKeptRecord(record))
       return undefined
     } catch (error) {
       return isDamage(error) ? (error as Error).message : undefined
@@ -158,18 +158,18 @@ export class Archive {
 }
 
 /** A record in the form that the archive keeps in memory. */
-export function keep(record: IncidentRecord): KeptRecord {
+export function toKeptRecord(record: IncidentRecord): KeptRecord {
   const { server, savedAt, isClockWrong, incident } = record
   const { id, site, downAt, upAt, watchingSince = 0 } = incident
   const isInterrupted = incident.resumedAt !== undefined
   const json = JSON.stringify(record)
-  const outages = incident.services.flatMap((one) => one.outages ?? [])
+  const outages = incident.services.flatMap((hurt) => hurt.outages ?? [])
   const lastSeenAt = outages.reduce(
     (last, { seenAt, lastedUntil = 0, ended }) => Math.max(last, seenAt, lastedUntil, ended?.earliest ?? 0),
     downAt,
   )
   return {
-    key: keyOf(server, id),
+    key: recordKey(server, id),
     version: hash('sha256', json, 'base64url').slice(0, VERSION_LENGTH),
     server,
     savedAt,
@@ -187,12 +187,12 @@ export function keep(record: IncidentRecord): KeptRecord {
   }
 }
 
-function keyOf(server: string, id: string): string {
+function recordKey(server: string, id: string): string {
   return hash('sha256', `${server} ${id}`, 'hex').slice(0, 24)
 }
 
 /** The record that the archive has kept as text. */
-export function recordOf({ json }: KeptRecord): IncidentRecord {
+export function parseKeptRecord({ json }: KeptRecord): IncidentRecord {
   const record = JSON.parse(json) as IncidentRecord
   return { ...record, incident: upgradeIncident(record.incident) }
 }

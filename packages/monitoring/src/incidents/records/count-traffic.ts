@@ -15,7 +15,7 @@ export function countTraffic(
     at,
   }: { readonly pools: PoolAnswers; readonly countedTo: Map<string, number>; readonly at: number },
 ): readonly ServiceTraffic[] {
-  const byService = new Map(known.map((one) => [one.service, one]))
+  const byService = new Map(known.map((traffic) => [traffic.service, traffic]))
   return services.map(({ service, outages = [] }) => {
     const before = byService.get(service)
     let answers = before?.answers ?? 0

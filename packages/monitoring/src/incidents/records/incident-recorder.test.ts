@@ -2,7 +2,7 @@ import { EMPTY_SET } from '@windrose/store'
 import { contactWith } from '../../../../fleet/src/testing/contact.ts'
 import { TestServer } from '../../../../fleet/src/testing/fleet.ts'
 import { at, recordAt } from '../../testing/incident-records.ts'
-import { Archive, recordOf } from './archive.ts'
+import { IncidentArchive, parseKeptRecord } from './archive.ts'
 import { IncidentRecorder } from './incident-recorder.ts'
 import { EVENTS_MAX } from './record.ts'
 
@@ -29,7 +29,7 @@ function open(...records) {
       clock: { now: () => seconds * 1000, timeMs: () => at(seconds) },
     },
   }
-  const archive = new Archive(server)
+  const archive = new IncidentArchive(server)
   for (const record of records) archive.put(record)
   const files = { follow: () => undefined, read: () => [] }
   const recorder = new IncidentRecorder(server, archive, { files, lists: { files } })
@@ -37,7 +37,7 @@ function open(...records) {
     seconds = time
     recorder.beat()
   }
-  return { server, archive, recorder, beatAt, saved: () => recordOf(archive.all[0]) }
+  return { server, archive, recorder, beatAt, saved: () => parseKeptRecord(archive.all[0]) }
 }
 
 test('a record is saved at once when its incident begins or ends, and ten seconds after another change', () => {
@@ -45,7 +45,7 @@ test('a record is saved at once when its incident begins or ends, and ten second
   recorder.follow([OUTAGE])
   recorder.follow([{ ...OUTAGE, reason: 'refused' }])
   beatAt(19)
-  expect([saved().incident.reason, recordOf(recorder.open[0]).incident.reason]).toEqual(['timeout', 'refused'])
+  expect([saved().incident.reason, parseKeptRecord(recorder.open[0]).incident.reason]).toEqual(['timeout', 'refused'])
   beatAt(20)
   expect(saved().incident.reason).toBe('refused')
   recorder.follow([{ ...OUTAGE, upAt: at(20) }])

@@ -12,11 +12,11 @@ import { TRACKED } from '../incident-tracker.ts'
 import { TurnTimes } from '../inputs/turn-times.ts'
 import { markLasted } from '../periods.ts'
 import { endMoves } from '../step-incidents.ts'
-import { type Archive, type KeptRecord, keep, recordOf } from './archive.ts'
+import { type IncidentArchive, type KeptRecord, parseKeptRecord, toKeptRecord } from './archive.ts'
 import { countTraffic } from './count-traffic.ts'
 import { PoolAnswers } from './pool-answers.ts'
 import { RecentActions } from './recent-actions.ts'
-import { EVENTS_MAX, type IncidentRecord, newRecord, type Page } from './record.ts'
+import { createIncidentRecord, EVENTS_MAX, type IncidentRecord, type RecordedPage } from './record.ts'
 
 /** The record of an incident that this server tracks. */
 interface Draft {
@@ -32,7 +32,7 @@ interface Draft {
 /** Writes this server's record of each incident: at its beginning and its end, and a while after other changes. */
 export class IncidentRecorder {
   readonly #server: Server
-  readonly #archive: Archive
+  readonly #archive: IncidentArchive
   readonly #history: History
   readonly #actions: RecentActions
   readonly #pools = new PoolAnswers()
@@ -48,7 +48,7 @@ export class IncidentRecorder {
   /** The last beat at which this server was in the minority. */
   #isolatedAt = 0
 
-  constructor(server: Server, archive: Archive, history: History) {
+  constructor(server: Server, archive: IncidentArchive, history: History) {
     this.#server = server
     this.#archive = archive
     this.#history = history
@@ -68,11 +68,11 @@ export class IncidentRecorder {
     }
     const own = this.#archive.all.filter(({ server }) => server === self).sort((a, b) => b.downAt - a.downAt)
     // After the loss of a disk, the others return records that were open then. A later one has taken their place.
-    const isTracked = (one: KeptRecord, i: number): boolean =>
-      one.upAt === undefined ? one === own.find(({ site }) => site === one.site) : i < TRACKED
+    const isTracked = (kept: KeptRecord, i: number): boolean =>
+      kept.upAt === undefined ? kept === own.find(({ site }) => site === kept.site) : i < TRACKED
     return own
       .filter(isTracked)
-      .map(recordOf)
+      .map(parseKeptRecord)
       .map((record) => {
         const { incident, savedAt } = record
         const lastedUntil = Number(fieldsOf(lasted)[incident.id]) || 0
@@ -84,20 +84,24 @@ export class IncidentRecorder {
   /** When another server saw the end of an incident that this one has missed. */
   readonly findMissedEnd = ({ site, downAt, resumedAt }: Incident): number | undefined => {
     if (resumedAt === undefined) return undefined
-    const others = this.#archive.all.filter((one) => one.site === site && one.server !== this.#server.id && one.isWhole)
+    const others = this.#archive.all.filter(
+      (kept) => kept.site === site && kept.server !== this.#server.id && kept.isWhole,
+    )
     const ends = others.flatMap(({ upAt }) => (upAt !== undefined && upAt > downAt && upAt < resumedAt ? upAt : []))
     return ends.length === 0 ? undefined : minOf(ends)
   }
 
   /** The incident with this id, as any server last saved it. Undefined if its times cannot be compared with those of this server. */
   find(id: string): Incident | undefined {
-    const [latest] = this.#archive.all.filter((one) => one.id === id).sort((a, b) => b.savedAt - a.savedAt)
-    return latest === undefined || latest.isClockWrong || this.#isClockWrong ? undefined : recordOf(latest).incident
+    const [latest] = this.#archive.all.filter((kept) => kept.id === id).sort((a, b) => b.savedAt - a.savedAt)
+    return latest === undefined || latest.isClockWrong || this.#isClockWrong
+      ? undefined
+      : parseKeptRecord(latest).incident
   }
 
   /** The records of the open incidents as they are now. Those in the archive may be a minute old. */
   get open(): readonly KeptRecord[] {
-    return this.#open.map((draft) => keep(this.#complete(draft)))
+    return this.#open.map((draft) => toKeptRecord(this.#complete(draft)))
   }
 
   /** Call it whenever the incidents may have changed. */
@@ -108,7 +112,7 @@ export class IncidentRecorder {
     for (const incident of all) {
       const draft = before.get(incident.id) ?? {
         record: {
-          ...newRecord(self, incident, 0),
+          ...createIncidentRecord(self, incident, 0),
           seenFrom: findEvidence(fleet, incident)?.seenFrom ?? [],
           ...(isInMinority(fleet.contact) && { wasIsolated: true }),
         },
@@ -133,7 +137,7 @@ export class IncidentRecorder {
   }
 
   /** Records an attempt to deliver a page. */
-  addPage(id: string, page: Page): void {
+  addPage(id: string, page: RecordedPage): void {
     const draft = this.#drafts.get(id)
     if (draft === undefined) return
     const { pages } = draft.record
@@ -179,7 +183,9 @@ export class IncidentRecorder {
     const { fleet } = this.#server
     if (isInMinority(fleet.contact)) this.#isolatedAt = this.#beats
     if (this.#beats - this.#isolatedAt !== REJOIN_BEATS) return
-    const others = fleet.peers.filter((one) => one.kind === 'server' && one.isAlive && one.vantage !== fleet.vantage)
+    const others = fleet.peers.filter(
+      (peer) => peer.kind === 'server' && peer.isAlive && peer.vantage !== fleet.vantage,
+    )
     for (const draft of this.#drafts.values()) {
       const { wasIsolated, watchers, incident } = draft.record
       if (!wasIsolated || watchers !== undefined) continue
@@ -225,7 +231,7 @@ export class IncidentRecorder {
       const names = new Set(draft.record.incident.services.map(({ service }) => service))
       const pools = fleet.endpointIndex.configuration.services
         .filter(({ name }) => names.has(name))
-        .flatMap((one) => leafPools(one))
+        .flatMap((service) => leafPools(service))
       const until = turns.lastFailureOf(pools.flatMap(({ endpoints }) => endpoints))
       draft.lastedUntil = Math.round(Math.max(draft.lastedUntil ?? 0, until))
     }

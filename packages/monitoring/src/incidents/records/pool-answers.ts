@@ -20,11 +20,11 @@ export class PoolAnswers {
     const before = this.#pools
     const isSame =
       before.length === pools.length &&
-      pools.every((one, i) => one.service === before[i]!.service && one.site === before[i]!.site)
+      pools.every((pool, i) => pool.service === before[i]!.service && pool.site === before[i]!.site)
     const positions =
       last && isSame ? last.positions : new Map(pools.map(({ service, site }, i) => [`${service}/${site}`, i]))
     const kept = this.#samples.filter(
-      (one) => one.at < at && at - one.at < (one.number % THINNED === 0 ? KEPT_MS : DENSE_MS),
+      (sample) => sample.at < at && at - sample.at < (sample.number % THINNED === 0 ? KEPT_MS : DENSE_MS),
     )
     const counts = Float64Array.from(pools, ({ answers }) => answers)
     this.#samples = [...kept, { number: (last?.number ?? -1) + 1, at, positions, counts }]
@@ -38,7 +38,7 @@ export class PoolAnswers {
 
   #countAt(pool: string, at: number): number {
     const samples = this.#samples
-    const i = samples.findLastIndex((one) => one.at <= at)
+    const i = samples.findLastIndex((sample) => sample.at <= at)
     const before = samples[i]
     const after = samples[i + 1]
     const countIn = (sample: Sample | undefined): number => sample?.counts[sample.positions.get(pool) ?? -1] ?? 0

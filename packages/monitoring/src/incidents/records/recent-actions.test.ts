@@ -13,7 +13,7 @@ function actionsOf({ configuration = [], source = [], targets = [] }) {
   const endpoints = ['web/iad/192.0.2.1', 'shop/sin/192.0.2.2'].map((id, i) => ({ endpoint: { id }, servedBy: [i] }))
   const fleet = {
     endpointIndex: { configuration: { services, endpoints } },
-    overrides: { set: { ...EMPTY_SET, made }, show: (one) => [one] },
+    overrides: { set: { ...EMPTY_SET, made }, show: (override) => [override] },
     clock: { timeMs: () => at(3000) },
   }
   const { incident } = recordAt('ns1', { left: 1000, ended: [1990, 2000] })

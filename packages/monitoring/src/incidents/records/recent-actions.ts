@@ -1,13 +1,13 @@
 import { teamsIn } from '@windrose/config'
 import type { Fleet } from '@windrose/fleet'
 import type { ConfigurationLine, History, SourceLine } from '@windrose/history'
-import { listActions, printSourceChange } from '@windrose/history'
-import { actionWords } from '@windrose/messages'
+import { listOverrideActions, toSourceChangeBody } from '@windrose/history'
+import { formatAction } from '@windrose/messages'
 import { findUnmatched, type Override } from '@windrose/overrides'
-import type { GrowingSet } from '@windrose/store'
+import type { TwoPhaseSet } from '@windrose/store'
 import { printableText } from '@windrose/text'
 import type { Incident } from '../incident.ts'
-import { type Action, EVENTS_MAX } from './record.ts'
+import { EVENTS_MAX, type RecordedAction } from './record.ts'
 
 /** What people and programs have changed lately. The audit forgets that after a week, so the record of an incident has a copy. */
 export class RecentActions {
@@ -27,18 +27,18 @@ export class RecentActions {
   }
 
   /** Adds the actions that concern an incident's services: those during it, and those shortly before it, which may be its cause. */
-  addTo(known: readonly Action[], { downAt, upAt, services }: Incident): readonly Action[] {
+  addTo(known: readonly RecordedAction[], { downAt, upAt, services }: Incident): readonly RecordedAction[] {
     const { clock } = this.#fleet
     const isWithin = ({ at }: { at: number }): boolean => at >= downAt - BEFORE_MS && at <= (upAt ?? at)
     const hurt = new Set(services.map(({ service }) => service))
-    const forced = listActions(this.#overridesOf(hurt), clock.timeMs())
+    const forced = listOverrideActions(this.#overridesOf(hurt), clock.timeMs())
       .filter(isWithin)
       .map(({ at, by, action, override }) => {
-        return { at, by, text: `${actionWords(override)} of ${override.target} ${action}: ${override.reason}` }
+        return { at, by, text: `${formatAction(override)} of ${override.target} ${action}: ${override.reason}` }
       })
     const listed = this.#lists
       .filter((line) => isWithin(line) && hurt.has(line.service))
-      .map((line) => ({ at: line.at, by: line.by, text: printSourceChange(line).message }))
+      .map((line) => ({ at: line.at, by: line.by, text: toSourceChangeBody(line).message }))
     const changed = this.#configurations.filter((line) => isWithin(line) && this.#concerns(line, hurt))
     const byPeople = [...changed.map(describeConfiguration), ...forced]
     // Deploys and alerts must leave room for what people do.
@@ -53,9 +53,9 @@ export class RecentActions {
   }
 
   /** Those at other sites count too, because they decide where the clients can go. */
-  #overridesOf(hurt: ReadonlySet<string>): GrowingSet<Override> {
+  #overridesOf(hurt: ReadonlySet<string>): TwoPhaseSet<Override> {
     const { overrides } = this.#fleet
-    const made = new Map(overrides.set.made.entries().map(([id, one]) => [id, overrides.show(one)[0]!]))
+    const made = new Map(overrides.set.made.entries().map(([id, override]) => [id, overrides.show(override)[0]!]))
     const set = { ...overrides.set, made }
     // An override that names the service counts even if its endpoint has gone.
     const others = set.made
@@ -83,26 +83,29 @@ function describeConfiguration({
   reason,
   changes,
   error,
-}: ConfigurationLine): Action {
+}: ConfigurationLine): RecordedAction {
   if (by === 'start') return { at, by: '', text: `server ${server} started` }
   if (error !== null) return { at, by, text: `configuration rejected: ${error}` }
   const what = rollout === undefined ? `configuration ${revision} loaded` : `${ROLLOUT}${rollout.id}`
   return { at, by, text: [what, ...(reason ? [reason] : []), ...changes].join('; ') }
 }
 
-function shorten(action: Action): Action {
+function shorten(action: RecordedAction): RecordedAction {
   return { ...action, text: printableText(action.text, 500) }
 }
 
 /** Adds the actions of the other lists to the first, until it has `max`. Servers see the same action at slightly different times. */
-export function joinActions([first = [], ...others]: readonly (readonly Action[])[], max: number): readonly Action[] {
+export function joinActions(
+  [first = [], ...others]: readonly (readonly RecordedAction[])[],
+  max: number,
+): readonly RecordedAction[] {
   const joined = [...first]
   for (const list of others) {
     const known = [...joined]
-    const isNew = (one: Action): boolean =>
+    const isNew = (action: RecordedAction): boolean =>
       !known.some(
         ({ at, by, text }) =>
-          text === one.text && by === one.by && (text.startsWith(ROLLOUT) || Math.abs(at - one.at) < SAME_MS),
+          text === action.text && by === action.by && (text.startsWith(ROLLOUT) || Math.abs(at - action.at) < SAME_MS),
       )
     for (const action of list) if (joined.length < max && isNew(action)) joined.push(action)
   }

@@ -1,9 +1,9 @@
 import { type Fleet, fieldsOf, type SharedPart } from '@windrose/fleet'
-import { type Archive, type KeptRecord, RECORDS_MAX, VERSION_LENGTH } from './archive.ts'
-import { readRecord } from './record.ts'
+import { type IncidentArchive, type KeptRecord, RECORDS_MAX, VERSION_LENGTH } from './archive.ts'
+import { readIncidentRecord } from './record.ts'
 
 /** What a server publishes about its archive. */
-interface Shelf {
+interface ArchivePart {
   /** The versions of its records. */
   readonly has: ReadonlySet<string>
   /** The ids of its open incidents. After the loss of its disk, it never ends the records of earlier ones. */
@@ -22,20 +22,20 @@ type ExchangingFleet = Pick<Fleet, 'parts' | 'peers' | 'replication'>
  */
 export class RecordExchange {
   readonly #fleet: ExchangingFleet
-  readonly #archive: Archive
-  readonly #part: SharedPart<Shelf>
+  readonly #archive: IncidentArchive
+  readonly #part: SharedPart<ArchivePart>
   /** The beat in which each record was last offered. One that a server keeps refusing must not block the rest. */
   readonly #offeredAt = new WeakMap<KeptRecord, number>()
-  #published = { changes: -1, shelves: [] as readonly Shelf[], offer: '', isCut: false }
+  #published = { changes: -1, shelves: [] as readonly ArchivePart[], offer: '', isCut: false }
 
-  constructor(fleet: ExchangingFleet, archive: Archive) {
+  constructor(fleet: ExchangingFleet, archive: IncidentArchive) {
     this.#fleet = fleet
     this.#archive = archive
     this.#part = fleet.parts.share('incidents', {
       read: readShelf,
       isReady: () => archive.isLoaded,
       onReceived: ({ offered }) => {
-        for (const record of offered.map(readRecord))
+        for (const record of offered.map(readIncidentRecord))
           if (record && record.savedAt > archive.horizon) archive.put(record)
       },
     })
@@ -63,13 +63,13 @@ export class RecordExchange {
     const { isLoaded, changes, horizon } = this.#archive
     const before = this.#published
     const shelves = peers.flatMap(({ isAlive, key }) => (isAlive && this.#part.of(key)) || [])
-    const areSame = shelves.length === before.shelves.length && shelves.every((one, i) => one === before.shelves[i])
+    const areSame = shelves.length === before.shelves.length && shelves.every((shelf, i) => shelf === before.shelves[i])
     const isRetry = before.isCut && beats % RETRY_BEATS === 0
     if (!isLoaded || (changes === before.changes && areSame && !isRetry)) return
     const { all } = this.#archive
     const lacking = all
       .filter(({ isClockWrong, json }) => !isClockWrong && json.length <= RECORD_LENGTH_MAX)
-      .filter(({ version, savedAt }) => shelves.some((one) => savedAt > one.horizon && !one.has.has(version)))
+      .filter(({ version, savedAt }) => shelves.some((shelf) => savedAt > shelf.horizon && !shelf.has.has(version)))
       .sort((a, b) => (this.#offeredAt.get(a) ?? -1) - (this.#offeredAt.get(b) ?? -1) || b.savedAt - a.savedAt)
     const offered: KeptRecord[] = []
     for (
@@ -78,7 +78,7 @@ export class RecordExchange {
       length += offered.at(-1)!.json.length
     )
       offered.push(lacking[offered.length]!)
-    for (const one of offered) this.#offeredAt.set(one, beats)
+    for (const kept of offered) this.#offeredAt.set(kept, beats)
     const offer = offered
       .map(({ version }) => version)
       .sort()
@@ -99,13 +99,13 @@ const OFFER_LENGTH = 512 * 1024
 const RECORD_LENGTH_MAX = 8 * 1024 * 1024
 const RETRY_BEATS = 15
 
-function readShelf(body: unknown): Shelf {
+function readShelf(body: unknown): ArchivePart {
   const { has, horizon, open, offered } = fieldsOf(body)
   const versions = typeof has === 'string' ? has.slice(0, 2 * RECORDS_MAX * VERSION_LENGTH) : ''
   return {
     has: new Set(versions.match(new RegExp(`.{${VERSION_LENGTH}}`, 'g'))),
     open: Array.isArray(open) ? open : [],
     horizon: typeof horizon === 'number' ? horizon : 0,
-    offered: Array.isArray(offered) ? offered.slice(0, RECORDS_MAX).filter((one) => typeof one === 'string') : [],
+    offered: Array.isArray(offered) ? offered.slice(0, RECORDS_MAX).filter((offer) => typeof offer === 'string') : [],
   }
 }

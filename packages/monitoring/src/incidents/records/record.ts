@@ -20,8 +20,8 @@ export interface IncidentRecord {
   readonly watchers?: readonly string[]
   readonly isClockWrong: boolean
   readonly traffic: readonly ServiceTraffic[]
-  readonly actions: readonly Action[]
-  readonly pages: readonly Page[]
+  readonly actions: readonly RecordedAction[]
+  readonly pages: readonly RecordedPage[]
 }
 
 /** The answers with the failed site that one service has given. */
@@ -34,14 +34,14 @@ export interface ServiceTraffic {
 }
 
 /** Something that a person or a program has done during an incident. */
-export interface Action {
+export interface RecordedAction {
   readonly at: number
   readonly by: string
   readonly text: string
 }
 
 /** An attempt to notify a receiver of an incident. */
-export interface Page {
+export interface RecordedPage {
   readonly at: number
   readonly receiver: string
   readonly status: 'down' | 'up'
@@ -50,7 +50,7 @@ export interface Page {
 }
 
 /** The record of an incident without anything around it. */
-export function newRecord(server: string, incident: Incident, savedAt: number): IncidentRecord {
+export function createIncidentRecord(server: string, incident: Incident, savedAt: number): IncidentRecord {
   const nothing = { fleet: [], seenFrom: [], isClockWrong: false, traffic: [], actions: [], pages: [] }
   return { format: 1, server, savedAt, incident, ...nothing }
 }
@@ -138,7 +138,7 @@ const isRecord: TypeGuard<IncidentRecord> = guardOf(
 )
 
 /** Reads what a disk or another server has. Undefined if it is malformed. */
-export function readRecord(json: string): IncidentRecord | undefined {
+export function readIncidentRecord(json: string): IncidentRecord | undefined {
   try {
     const value: unknown = JSON.parse(json)
     return isRecord(value) ? value : undefined

@@ -1,14 +1,14 @@
 import fc from 'fast-check'
 import { at, recordAt, T } from '../../testing/incident-records.ts'
-import { printIncident } from '../incident.ts'
-import { keep } from '../records/archive.ts'
-import { readRecord } from '../records/record.ts'
+import { toIncidentBody } from '../incident.ts'
+import { toKeptRecord } from '../records/archive.ts'
+import { readIncidentRecord } from '../records/record.ts'
 import { buildReport } from './build-report.ts'
 import { joinPeriods } from './join-periods.ts'
 
 const reportOf = (...records) =>
   buildReport(
-    records.map((one) => ({ ...keep(one), isLive: false })),
+    records.map((record) => ({ ...toKeptRecord(record), isLive: false })),
     'fra',
     at(9999),
   )
@@ -97,12 +97,12 @@ test('a record with any one value replaced is refused, or makes a report', async
   await fc.assert(
     fc.property(fc.nat(50), value, (position, other) => {
       let left = position
-      const record = readRecord(JSON.stringify(WITNESS, (_, own) => (left-- === 0 ? other : own)))
-      if (record !== undefined) expect(reportOf(record, WITNESS).id).toBe(printIncident(record.incident).id)
+      const record = readIncidentRecord(JSON.stringify(WITNESS, (_, own) => (left-- === 0 ? other : own)))
+      if (record !== undefined) expect(reportOf(record, WITNESS).id).toBe(toIncidentBody(record.incident).id)
     }),
     { numRuns: 500 },
   )
-  expect([readRecord(JSON.stringify(WITNESS)), readRecord('{'), readRecord('{}')]).toEqual([
+  expect([readIncidentRecord(JSON.stringify(WITNESS)), readIncidentRecord('{'), readIncidentRecord('{}')]).toEqual([
     WITNESS,
     undefined,
     undefined,
@@ -198,8 +198,8 @@ test('the pages of all servers are listed by time', () => {
 
 test('an incident has no end while one server still writes its record', () => {
   const group = [
-    { ...keep(WITNESS), isLive: false },
-    { ...keep(recordAt('ns3')), isLive: true },
+    { ...toKeptRecord(WITNESS), isLive: false },
+    { ...toKeptRecord(recordAt('ns3')), isLive: true },
   ]
   expect(buildReport(group, 'fra', at(9999))).toMatchObject({
     upAt: null,
@@ -218,8 +218,8 @@ test.each([
   ['a record is full of pages', { pages: events(200) }, {}, ['too many']],
   ['a record is full of actions', { actions: events(100) }, {}, ['too many']],
   ['a record has room left', { pages: events(199), actions: events(99) }, {}, []],
-])('a report has these notes if %s', (_, one, other, notes) => {
-  const report = reportOf({ ...WITNESS, ...one }, { ...WITNESS, server: 'ns3', ...other })
+])('a report has these notes if %s', (_, first, other, notes) => {
+  const report = reportOf({ ...WITNESS, ...first }, { ...WITNESS, server: 'ns3', ...other })
   expect(report.notes).toEqual(notes.map((note) => expect.stringContaining(note)))
 })
 
@@ -278,7 +278,7 @@ test('a report takes the destinations from a whole record, or else from each rec
   const read = (...records) => {
     const [{ destinations, moved }] = reportOf(...records).services
     return [
-      ...destinations.map((one) => `${seconds(one.from)}-${seconds(one.to)} ${one.moved[0].to}`),
+      ...destinations.map((period) => `${seconds(period.from)}-${seconds(period.to)} ${period.moved[0].to}`),
       moved.moved[0].to,
     ]
   }

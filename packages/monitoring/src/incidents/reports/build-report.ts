@@ -3,25 +3,31 @@ import { formatTime, formatTimeOrNull } from '@windrose/core'
 import { movedShare } from '@windrose/messages'
 import { maxOf, minOf } from '@windrose/system'
 import { formatList } from '@windrose/text'
-import { appendDestinations, type Destinations, endDestinations, lengthOf, printDestinations } from '../destinations.ts'
+import {
+  appendDestinations,
+  type Destinations,
+  destinationsMs,
+  endDestinations,
+  toDestinationsBody,
+} from '../destinations.ts'
 import type { HurtService } from '../incident.ts'
-import { type Bounds, type Period, wasCached } from '../periods.ts'
-import { type KeptRecord, recordOf } from '../records/archive.ts'
+import { type Bounds, type IncidentPeriod, wasCached } from '../periods.ts'
+import { type KeptRecord, parseKeptRecord } from '../records/archive.ts'
 import { joinActions } from '../records/recent-actions.ts'
 import { EVENTS_MAX, type IncidentRecord, type ServiceTraffic } from '../records/record.ts'
-import { type JoinedPeriod, joinPeriods, leftOf, type Witness } from './join-periods.ts'
+import { type JoinedPeriod, joinPeriods, leftOf, type RecordingServer } from './join-periods.ts'
 
 /** A record, and whether its server still writes it. An open one of a lost server says nothing about the time since. */
-export type Testimony = KeptRecord & { readonly isLive: boolean }
+export type ServerRecord = KeptRecord & { readonly isLive: boolean }
 
 /** Joins the records of one incident, which come oldest first. All servers that have the same records make the same report. */
-export function buildReport(group: readonly Testimony[], title: string, now: number): IncidentReportBody {
-  const records = group.map(recordOf)
+export function buildReport(group: readonly ServerRecord[], title: string, now: number): IncidentReportBody {
+  const records = group.map(parseKeptRecord)
   const { id, site, reason, downAt } = records[0]!.incident
   const accounts = records.flatMap(({ server, savedAt, incident, traffic }, i): Account[] => {
     const recordedUntil = group[i]!.isLive ? Number.POSITIVE_INFINITY : savedAt
     const awayUntil = [incident.watchingSince ?? 0, incident.resumedAt ?? 0]
-    const counted = new Map(traffic.map((one) => [one.service, one]))
+    const counted = new Map(traffic.map((entry) => [entry.service, entry]))
     return incident.services.map((hurt) => ({
       hurt,
       traffic: counted.get(hurt.service),
@@ -45,7 +51,7 @@ export function buildReport(group: readonly Testimony[], title: string, now: num
     now: formatTime(now),
     services: worstFirst(services, now),
     servers: [...new Set(records.flatMap(({ server, fleet }) => [server, ...fleet]))].sort().map((server) => {
-      const own = group.filter((one) => one.server === server)
+      const own = group.filter((record) => record.server === server)
       return { server, record: own.length === 0 ? 'none' : own.every(isWhole) ? 'whole' : 'partial' }
     }),
     actions: joinActions(
@@ -60,21 +66,21 @@ export function buildReport(group: readonly Testimony[], title: string, now: num
   }
 }
 
-function isWhole(one: Testimony): boolean {
-  return one.isWhole && (one.isLive || one.upAt !== undefined)
+function isWhole(record: ServerRecord): boolean {
+  return record.isWhole && (record.isLive || record.upAt !== undefined)
 }
 
 /** Whether only isolated servers have seen an incident, although others were watching (A6). */
-export function isContradicted(group: readonly Testimony[]): boolean {
+export function isContradicted(group: readonly ServerRecord[]): boolean {
   const recorders = new Set(group.map(({ server }) => server))
-  return group.every(({ watchers }) => watchers.length > 0 && !watchers.some((one) => recorders.has(one)))
+  return group.every(({ watchers }) => watchers.length > 0 && !watchers.some((watcher) => recorders.has(watcher)))
 }
 
 const CONTRADICTED = 'The majority contradicts this incident: only an isolated server saw a failure.'
 
 /** When an incident has ended, by all its records. A server that was away sees the end too late. */
-function endOf(group: readonly Testimony[]): number | undefined {
-  const sureUntil = maxOf(group.map((one) => one.sureUntil))
+function endOf(group: readonly ServerRecord[]): number | undefined {
+  const sureUntil = maxOf(group.map((record) => record.sureUntil))
   const ends = group.flatMap(({ upAt }) => (upAt !== undefined && upAt >= sureUntil ? upAt : []))
   return ends.length === 0 || group.some(({ isLive }) => isLive) ? undefined : minOf(ends)
 }
@@ -83,15 +89,19 @@ function endOf(group: readonly Testimony[]): number | undefined {
 interface Account {
   readonly hurt: HurtService
   readonly traffic: ServiceTraffic | undefined
-  readonly witness: Witness
+  readonly witness: RecordingServer
   readonly isWhole: boolean
 }
 
 type ServiceReport = IncidentReportBody['services'][number]
 
 function joinService(accounts: readonly Account[], firstReason: string): ServiceReport {
-  const outages = accounts.flatMap(({ hurt, witness }) => hurt.outages?.map((one) => ({ ...one, ...witness })) ?? [])
-  const unserved = accounts.flatMap(({ hurt, witness }) => hurt.unserved?.map((one) => ({ ...one, ...witness })) ?? [])
+  const outages = accounts.flatMap(
+    ({ hurt, witness }) => hurt.outages?.map((outage) => ({ ...outage, ...witness })) ?? [],
+  )
+  const unserved = accounts.flatMap(
+    ({ hurt, witness }) => hurt.unserved?.map((clients) => ({ ...clients, ...witness })) ?? [],
+  )
   const counts = accounts.flatMap(({ traffic }) => traffic?.answers ?? [])
   const destinations = joinDestinations(accounts)
   const { service, endedAs } = accounts[0]!.hurt
@@ -103,9 +113,9 @@ function joinService(accounts: readonly Account[], firstReason: string): Service
       const { seen } = period
       const left = leftOf(seen)
       return {
-        ...printPeriod(period),
+        ...toPeriodBody(period),
         isPartial: seen.every(({ isPartial }) => isPartial),
-        left: left && printBounds(left),
+        left: left && toBoundsBody(left),
         cachesExpireAt:
           left && seen.some(wasCached) ? formatTime(left.latest! + maxOf(seen.map(({ ttlMs }) => ttlMs))) : null,
       }
@@ -114,13 +124,13 @@ function joinService(accounts: readonly Account[], firstReason: string): Service
       .flatMap(joinPeriods)
       .sort((a, b) => a.began.latest! - b.began.latest!)
       .map((period) => {
-        const cachedUntil = maxOf(period.seen.flatMap((one) => one.cachedUntil ?? []))
+        const cachedUntil = maxOf(period.seen.flatMap((clients) => clients.cachedUntil ?? []))
         const cached = period.ended !== null && cachedUntil > 0 && { cachesExpireAt: formatTime(cachedUntil) }
-        return { clients: period.seen[0]!.clients, ...printPeriod(period), ...cached }
+        return { clients: period.seen[0]!.clients, ...toPeriodBody(period), ...cached }
       }),
     periodsLeftOut: maxOf(accounts.map(({ hurt }) => hurt.periodsLeftOut ?? 0)),
     moved: mainMove(destinations, accounts),
-    destinations: destinations.map(printDestinations),
+    destinations: destinations.map(toDestinationsBody),
     answers: counts.length === 0 ? null : Math.round(counts.reduce((sum, count) => sum + count, 0)),
     ...(endedAs && { endedAs }),
   }
@@ -144,7 +154,9 @@ function mainMove(destinations: readonly Destinations[], accounts: readonly Acco
   const shareOf = ({ moved }: Pick<Destinations, 'moved'>): number => movedShare(moved)
   const [move] =
     destinations.length > 0
-      ? destinations.toSorted((a, b) => Math.sign(shareOf(b)) - Math.sign(shareOf(a)) || lengthOf(b) - lengthOf(a))
+      ? destinations.toSorted(
+          (a, b) => Math.sign(shareOf(b)) - Math.sign(shareOf(a)) || destinationsMs(b) - destinationsMs(a),
+        )
       : accounts
           .flatMap(({ hurt, traffic }) => traffic?.moved ?? hurt.weighted ?? [])
           .sort((a, b) => shareOf(b) - shareOf(a))
@@ -175,11 +187,11 @@ function listNotes(records: readonly IncidentRecord[], isEndUnknown: boolean): r
   ].filter((note) => note !== false)
 }
 
-function printPeriod({ began, ended }: JoinedPeriod<Period>): { began: BoundsBody; ended: BoundsBody | null } {
-  return { began: printBounds(began), ended: ended && printBounds(ended) }
+function toPeriodBody({ began, ended }: JoinedPeriod<IncidentPeriod>): { began: BoundsBody; ended: BoundsBody | null } {
+  return { began: toBoundsBody(began), ended: ended && toBoundsBody(ended) }
 }
 
-function printBounds({ earliest, latest }: Bounds): BoundsBody {
+function toBoundsBody({ earliest, latest }: Bounds): BoundsBody {
   return { earliest: formatTimeOrNull(earliest ?? undefined), latest: formatTimeOrNull(latest ?? undefined) }
 }
 

@@ -1,9 +1,9 @@
 import { recordAt } from '../../testing/incident-records.ts'
-import { keep } from '../records/archive.ts'
+import { toKeptRecord } from '../records/archive.ts'
 import { groupByIncident } from './group-by-incident.ts'
 
 const serversOf = (...records) =>
-  groupByIncident(records.map((one) => ({ ...keep(one), isLive: false }))).map((group) =>
+  groupByIncident(records.map((record) => ({ ...toKeptRecord(record), isLive: false }))).map((group) =>
     group.map(({ server }) => server),
   )
 const withId = (id, record) => ({ ...record, incident: { ...record.incident, id } })

@@ -1,9 +1,9 @@
 import { maxOf, minOf } from '@windrose/system'
 import { groupOverlapping } from '../overlapping.ts'
-import type { Bounds, Outage, Period } from '../periods.ts'
+import type { Bounds, IncidentPeriod, PoolOutage } from '../periods.ts'
 
 /** The server of one record. */
-export interface Witness {
+export interface RecordingServer {
   readonly server: string
   /** The record reaches until this time; Infinity while its server still writes it. */
   readonly recordedUntil: number
@@ -12,25 +12,27 @@ export interface Witness {
 }
 
 /** A period in the record of one server. */
-export type Witnessed<One extends Period> = One & Witness
+export type RecordedPeriod<One extends IncidentPeriod> = One & RecordingServer
 
 /** One period as all servers have seen it. */
-export interface JoinedPeriod<One extends Period> {
-  readonly seen: readonly Witnessed<One>[]
+export interface JoinedPeriod<One extends IncidentPeriod> {
+  readonly seen: readonly RecordedPeriod<One>[]
   readonly began: Bounds
   /** Null while it lasts. */
   readonly ended: Bounds | null
 }
 
 /** Joins the periods of several servers that are the same event. A server that has missed a part of it has wide bounds there. */
-export function joinPeriods<One extends Period>(periods: readonly Witnessed<One>[]): readonly JoinedPeriod<One>[] {
+export function joinPeriods<One extends IncidentPeriod>(
+  periods: readonly RecordedPeriod<One>[],
+): readonly JoinedPeriod<One>[] {
   const spanOf = ({
     began,
     seenAt,
     ended,
     recordedUntil,
     isUnreliable,
-  }: Witnessed<One> & Pick<Outage, 'isUnreliable'>): [number, number] => {
+  }: RecordedPeriod<One> & Pick<PoolOutage, 'isUnreliable'>): [number, number] => {
     // One server may see the end of a short period before another sees its start.
     const from = Math.max(began.earliest ?? began.latest!, began.latest! - APART_MS)
     if (ended === undefined) return [from, recordedUntil]
@@ -52,16 +54,16 @@ export function joinPeriods<One extends Period>(periods: readonly Witnessed<One>
 const APART_MS = 5000
 
 /** A server that came back after the verdict of another has not watched the beginning, however late it noticed the failure. */
-function widenLate<One extends Period>(group: readonly Witnessed<One>[]): readonly Witnessed<One>[] {
+function widenLate<One extends IncidentPeriod>(group: readonly RecordedPeriod<One>[]): readonly RecordedPeriod<One>[] {
   const firstAt = minOf(group.map(({ seenAt }) => seenAt))
-  return group.map((one) =>
-    one.awayUntil.some((time) => time > firstAt && time <= one.seenAt)
-      ? { ...one, began: { ...one.began, earliest: null } }
-      : one,
+  return group.map((period) =>
+    period.awayUntil.some((time) => time > firstAt && time <= period.seenAt)
+      ? { ...period, began: { ...period.began, earliest: null } }
+      : period,
   )
 }
 
-function endOf(periods: readonly Witnessed<Period>[]): Bounds | null {
+function endOf(periods: readonly RecordedPeriod<IncidentPeriod>[]): Bounds | null {
   const ends = periods.flatMap(({ ended, lastedUntil = 0 }) =>
     ended === undefined ? [] : { ...ended, earliest: Math.min(ended.latest!, Math.max(ended.earliest!, lastedUntil)) },
   )
@@ -81,7 +83,7 @@ function narrow(all: readonly Bounds[]): Bounds {
 }
 
 /** When the servers took a site out of the answers. One that was stopped or cut off counts only if it is alone: few users reached it. */
-export function leftOf(seen: readonly Witnessed<Outage>[]): Bounds | null {
+export function leftOf(seen: readonly RecordedPeriod<PoolOutage>[]): Bounds | null {
   const firsts = Map.groupBy(seen, ({ server }) => server)
     .values()
     .map(([first]) => first!)

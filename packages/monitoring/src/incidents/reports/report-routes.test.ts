@@ -1,13 +1,13 @@
 import { TestClock } from '../../../../system/src/testing/test-clock.ts'
 import { at, recordAt } from '../../testing/incident-records.ts'
-import { keep } from '../records/archive.ts'
+import { toKeptRecord } from '../records/archive.ts'
 import { addReportRoutes } from './report-routes.ts'
 
 /** The routes of ns1. The servers in `writing` still write their open records. */
 function routesOf(records, { writing = [], unheard = [], peers = [], gaps = [], archive = {} } = {}) {
   const routes = new Map()
   const configuration = { services: [{ name: 'web' }], sites: [{ name: 'iad' }, { name: 'fra', title: 'Frankfurt' }] }
-  const all = records.map(keep)
+  const all = records.map(toKeptRecord)
   addReportRoutes(
     {
       id: 'ns1',
@@ -46,7 +46,7 @@ test.each([
   const { incidents } = await routesOf([recordAt('ns2', { ...other, left: 3 }), recordAt('ns1', own)], {
     writing,
   }).list()
-  expect(incidents.map((one) => one.recordedBy)).toEqual([recordedBy])
+  expect(incidents.map((incident) => incident.recordedBy)).toEqual([recordedBy])
 })
 
 test('a record that broke off ends when it was last saved, and says so', async () => {
@@ -130,7 +130,7 @@ describe('a server that returns while a slow check is still down', () => {
         services: [{ service: 'api' }, { service: 'web', leftAt }],
       },
     ])
-    expect(incidents[0].services.map((one) => one.now)).toEqual([now, undefined])
+    expect(incidents[0].services.map((service) => service.now)).toEqual([now, undefined])
   })
 
   test('the report calls the record of a server that came late incomplete', async () => {

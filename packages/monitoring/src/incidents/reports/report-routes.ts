@@ -3,16 +3,16 @@ import { ApiError, chooseServices, formatTime, type Server } from '@windrose/cor
 import type { History, TimeRange } from '@windrose/history'
 import { maxOf, type Source, TimeSlice } from '@windrose/system'
 import { formatList, matchGlob } from '@windrose/text'
-import { printWithCourse } from '../incident-course.ts'
+import { toIncidentBodyWithCourse } from '../incident-course.ts'
 import { joinIncidents } from '../join-incidents.ts'
-import { type Archive, recordOf } from '../records/archive.ts'
+import { type IncidentArchive, parseKeptRecord } from '../records/archive.ts'
 import type { IncidentRecorder } from '../records/incident-recorder.ts'
 import type { RecordExchange } from '../records/record-exchange.ts'
-import { buildReport, isContradicted, type Testimony } from './build-report.ts'
+import { buildReport, isContradicted, type ServerRecord } from './build-report.ts'
 import { groupByIncident } from './group-by-incident.ts'
 
 interface Records {
-  readonly archive: Archive
+  readonly archive: IncidentArchive
   readonly exchange: RecordExchange
   readonly recorder: IncidentRecorder
   readonly history: History
@@ -47,16 +47,16 @@ export function addReportRoutes(server: Server, records: Records): void {
   routes.add('GET /api/v1/incidents', async ({ limit, from = 0, service, team }, { signal }) => {
     const isOfTeam = chooseServices(served.current.compiled.configuration, team)
     const fits = (name: string): boolean => matchGlob(service ?? '*', name) && isOfTeam(name)
-    const isWanted = ({ isLive, sureUntil, services }: Testimony): boolean =>
+    const isWanted = ({ isLive, sureUntil, services }: ServerRecord): boolean =>
       (isLive || sureUntil >= from) && ((service ?? team) === undefined || services.some(fits))
     const chosen = (await groupRecords(records))
       .flatMap((group) => chooseRecords(group.filter(isWanted), server.id))
       .sort((a, b) => b.downAt - a.downAt)
     const incidents = [] as IncidentBody[]
     const slice = new TimeSlice(host.clock, signal)
-    for (const one of chosen.slice(0, limit)) {
+    for (const listed of chosen.slice(0, limit)) {
       if (slice.isOver) await slice.next()
-      incidents.push(printListed(one, server.id))
+      incidents.push(toListedBody(listed, server.id))
     }
     const { services } = served.current.compiled.configuration
     const isTypo = service !== undefined && chosen.length === 0 && !services.some(({ name }) => fits(name))
@@ -65,7 +65,7 @@ export function addReportRoutes(server: Server, records: Records): void {
     return { incidents, notes: isTypo ? [`${owner} has no service "${service}".`, ...notes] : notes }
   })
   routes.add('GET /api/v1/incidents/{id}', async ({ id }, { signal }) => {
-    const group = (await groupRecords(records)).find((all) => all.some((one) => one.id === id))
+    const group = (await groupRecords(records)).find((all) => all.some((record) => record.id === id))
     if (group === undefined)
       throw new ApiError(
         404,
@@ -77,8 +77,8 @@ export function addReportRoutes(server: Server, records: Records): void {
     const now = host.clock.wallMs()
     const report = buildReport(group, title ?? site, now)
     const costs = await records.costs.current?.({
-      ids: new Set(group.map((one) => one.id)),
-      services: new Set(group.flatMap((one) => one.services)),
+      ids: new Set(group.map((record) => record.id)),
+      services: new Set(group.flatMap((record) => record.services)),
       from: group[0]!.downAt,
       to: maxOf(group.map(({ isLive, sureUntil }) => (isLive ? now : sureUntil))),
       signal,
@@ -86,7 +86,10 @@ export function addReportRoutes(server: Server, records: Records): void {
     return {
       ...report,
       estimatedBy: server.id,
-      services: report.services.map((one) => ({ ...one, ...(costs?.services.get(one.service) ?? UNMEASURED) })),
+      services: report.services.map((service) => ({
+        ...service,
+        ...(costs?.services.get(service.service) ?? UNMEASURED),
+      })),
       notes: [...report.notes, ...(costs?.notes ?? [])],
     }
   })
@@ -99,7 +102,7 @@ export async function listAliases(records: Records, self: string): ReturnType<Al
   const aliases = new Map<string, string>()
   for (const group of await groupRecords(records)) {
     const { id } = group.find(({ server }) => server === self) ?? group[0]!
-    for (const one of group) if (one.id !== id) aliases.set(one.id, id)
+    for (const record of group) if (record.id !== id) aliases.set(record.id, id)
   }
   return aliases
 }
@@ -109,38 +112,44 @@ async function groupRecords({
   recorder,
   exchange,
   started,
-}: Records): Promise<readonly (readonly Testimony[])[]> {
+}: Records): Promise<readonly (readonly ServerRecord[])[]> {
   await started
   const { open } = recorder
-  const all = [...new Map([...archive.all, ...open].map((one) => [one.key, one])).values()]
+  const all = [...new Map([...archive.all, ...open].map((record) => [record.key, record])).values()]
   return groupByIncident(
-    all.map((one) => ({ ...one, isLive: one.upAt === undefined && (open.includes(one) || exchange.isWritten(one)) })),
+    all.map((record) => ({
+      ...record,
+      isLive: record.upAt === undefined && (open.includes(record) || exchange.isWritten(record)),
+    })),
   )
 }
 
 /** The records of one server stand for an incident in the list: those of this one, unless another has seen more of it. */
-function chooseRecords(group: readonly Testimony[], self: string): readonly Listed[] {
-  const rank = ({ server, isWhole, isLive, upAt }: Testimony): number =>
+function chooseRecords(group: readonly ServerRecord[], self: string): readonly Listed[] {
+  const rank = ({ server, isWhole, isLive, upAt }: ServerRecord): number =>
     (upAt !== undefined || isLive ? 4 : 0) + (isWhole ? 2 : 0) + (server === self ? (isLive ? 8 : 1) : 0)
   const [best] = [...group].sort((a, b) => rank(b) - rank(a))
   return group
     .filter(({ server }) => server === best!.server)
-    .map((one, i) => {
-      const missed = i > 0 ? [] : group.filter(({ downAt }) => downAt < Math.min(one.watchingSince, one.downAt))
-      return { ...one, downAt: (missed[0] ?? one).downAt, missed, isContradicted: isContradicted(group) }
+    .map((record, i) => {
+      const missed = i > 0 ? [] : group.filter(({ downAt }) => downAt < Math.min(record.watchingSince, record.downAt))
+      return { ...record, downAt: (missed[0] ?? record).downAt, missed, isContradicted: isContradicted(group) }
     })
 }
 
 /** `missed` are the records that other servers began while the server of this one was away. */
-type Listed = Testimony & { readonly missed: readonly Testimony[]; readonly isContradicted: boolean }
+type Listed = ServerRecord & { readonly missed: readonly ServerRecord[]; readonly isContradicted: boolean }
 
-function printListed(kept: Listed, self: string): IncidentBody {
-  const { server, incident: own, seenFrom, savedAt } = recordOf(kept)
-  const incident = kept.missed.reduceRight((later, one) => joinIncidents(recordOf(one).incident, later), own)
+function toListedBody(kept: Listed, self: string): IncidentBody {
+  const { server, incident: own, seenFrom, savedAt } = parseKeptRecord(kept)
+  const incident = kept.missed.reduceRight(
+    (later, missed) => joinIncidents(parseKeptRecord(missed).incident, later),
+    own,
+  )
   const doubt = server !== self && seenFrom.length > 0 ? ` (seen from ${seenFrom.join(', ')} only)` : ''
   const isEndUnknown = !kept.isLive && incident.upAt === undefined
   return {
-    ...printWithCourse({ ...incident, reason: `${incident.reason}${doubt}` }),
+    ...toIncidentBodyWithCourse({ ...incident, reason: `${incident.reason}${doubt}` }),
     ...(server !== self && { recordedBy: server }),
     ...(kept.isContradicted && { isContradicted: true }),
     ...(isEndUnknown && { isEndUnknown, upAt: formatTime(savedAt) }),

@@ -1,14 +1,14 @@
 import type { Notice } from '../compose-notice.ts'
-import { changesOf, type Format, type Message, type PrintContext } from './format.ts'
+import { type ComposeContext, changesOf, type NoticeMessage, type ReceiverFormat } from './format.ts'
 
 /** The format for Alertmanager. */
-export const ALERTMANAGER: Format = {
+export const ALERTMANAGER: ReceiverFormat = {
   keepsAlerts: true,
   mergesAlerts: true,
   forgetsAlerts: true,
   needsEnd: false,
   repeatMs: 15_000,
-  print: (message, context) => [printForAlertmanager(message, context)],
+  compose: (message, context) => [composeForAlertmanager(message, context)],
 }
 
 /**
@@ -17,7 +17,7 @@ export const ALERTMANAGER: Format = {
  *
  * It reads times by its own clock. It refuses an alert that starts in its future, and fires one that ends there.
  */
-function printForAlertmanager(notice: Message, context: PrintContext): object {
+function composeForAlertmanager(notice: NoticeMessage, context: ComposeContext): object {
   const { tickets, ourTime, theirTime } = context
   const labels = labelsOf(context)
   const { kind, subject, link, incident } = notice
@@ -26,7 +26,7 @@ function printForAlertmanager(notice: Message, context: PrintContext): object {
     kind !== 'site_down' ? notice.severity : tickets.includes(update) ? 'ticket' : 'page'
   const convert = (time: string): string =>
     new Date((theirTime ?? ourTime) - Math.max(0, ourTime - Date.parse(time))).toISOString()
-  const print = ({ update, text }: Pick<Notice, 'update' | 'text'>, endsAt: string | null): object => ({
+  const composeAlert = ({ update, text }: Pick<Notice, 'update' | 'text'>, endsAt: string | null): object => ({
     labels: {
       severity: severityOf(update),
       ...labels,
@@ -41,13 +41,13 @@ function printForAlertmanager(notice: Message, context: PrintContext): object {
   })
   const { firing, ended } = changesOf(notice)
   return [
-    ...firing.map((one) => print(one, null)),
-    ...ended.map((one) => print(one, incident.upAt ?? new Date(ourTime).toISOString())),
+    ...firing.map((alert) => composeAlert(alert, null)),
+    ...ended.map((alert) => composeAlert(alert, incident.upAt ?? new Date(ourTime).toISOString())),
   ]
 }
 
 /** Receivers of different services may share an address, and the end of one alert must not end the other's. */
-function labelsOf({ target, namespace }: PrintContext): Readonly<Record<string, string>> {
+function labelsOf({ target, namespace }: ComposeContext): Readonly<Record<string, string>> {
   const { services, team } = target
   return {
     namespace,
@@ -62,7 +62,7 @@ function alertnameOf(kind: string): string {
   return `Windrose_${kind}`.replace(/_(.)/g, (_, letter: string) => letter.toUpperCase())
 }
 
-const ALERT_LABELS: Readonly<Partial<Record<Message['kind'], { alertname: string; about: string }>>> = {
+const ALERT_LABELS: Readonly<Partial<Record<NoticeMessage['kind'], { alertname: string; about: string }>>> = {
   site_down: { alertname: 'WindroseIncident', about: 'site' },
   endpoints_unconfirmed: { alertname: 'WindroseEndpointsUnconfirmed', about: 'site' },
   cut_off: { alertname: 'WindroseServerCutOff', about: 'server' },

@@ -1,12 +1,12 @@
-import { type Format, type Message, remedyOf, STATELESS, shorten, TEXT_OCTETS_MAX } from './format.ts'
+import { type NoticeMessage, type ReceiverFormat, remedyOf, STATELESS, shorten, TEXT_OCTETS_MAX } from './format.ts'
 
 /** The format for a webhook of Slack. */
-export const SLACK: Format = { ...STATELESS, print: (message) => [printForSlack(message)] }
+export const SLACK: ReceiverFormat = { ...STATELESS, compose: (message) => [composeForSlack(message)] }
 /** The format for a workflow of Microsoft Teams. */
-export const TEAMS: Format = { ...STATELESS, print: (message) => [printForTeams(message)] }
+export const MICROSOFT_TEAMS: ReceiverFormat = { ...STATELESS, compose: (message) => [composeForTeams(message)] }
 
 /** https://api.slack.com/reference/surfaces/formatting#escaping */
-function printForSlack(message: Message): object {
+function composeForSlack(message: NoticeMessage): object {
   const { status, severity, text, link } = message
   const escaped = text.replace(/[&<>]/g, (sign) => ({ '&': '&amp;', '<': '&lt;', '>': '&gt;' })[sign]!)
   return {
@@ -18,7 +18,7 @@ function printForSlack(message: Message): object {
  * Prints an Adaptive Card for a workflow of Teams, which takes 28 KB. Unlike a TextBlock, a TextRun is not read as Markdown.
  * https://learn.microsoft.com/microsoftteams/platform/webhooks-and-connectors/how-to/add-incoming-webhook
  */
-function printForTeams(message: Message): object {
+function composeForTeams(message: NoticeMessage): object {
   const { status, severity, text, link } = message
   const marked = `${status === 'up' ? '✅' : severity === 'ticket' ? '⚠️' : '🚨'} ${shorten(text, TEXT_OCTETS_MAX)}${remedyOf(message)}`
   const content = {

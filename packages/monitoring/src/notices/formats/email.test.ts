@@ -10,5 +10,7 @@ test.each([
   ['up', 'Resolved: site fra is up again. iad is down.', '[windrose resolved] site fra is up again. iad is down.'],
   ['down', 'TEST: ann is testing.', '[windrose ticket] TEST: ann is testing.'],
 ])('the subject of a mail begins with its news: %s, %s', (status, text, subject) => {
-  expect(EMAIL.print({ status, severity: 'ticket', kind: 'test', text, incident: {} }, {})).toMatchObject([{ subject }])
+  expect(EMAIL.compose({ status, severity: 'ticket', kind: 'test', text, incident: {} }, {})).toMatchObject([
+    { subject },
+  ])
 })

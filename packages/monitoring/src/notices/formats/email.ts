@@ -1,16 +1,16 @@
 import type { Mail } from '@windrose/core'
 import { printableText } from '@windrose/text'
-import { type Format, type Message, remedyOf, STATELESS, shorten, TEXT_OCTETS_MAX } from './format.ts'
+import { type NoticeMessage, type ReceiverFormat, remedyOf, STATELESS, shorten, TEXT_OCTETS_MAX } from './format.ts'
 
 /** The format for e-mail. */
-export const EMAIL: Format = {
+export const EMAIL: ReceiverFormat = {
   ...STATELESS,
   isMail: true,
-  print: (message, { messageId }) => [printMail(message, messageId)],
+  compose: (message, { messageId }) => [composeNoticeMail(message, messageId)],
 }
 
 /** The subject begins with a fixed tag, so that a mail filter can tell pages from tickets. */
-function printMail(message: Message, id: string): Mail {
+function composeNoticeMail(message: NoticeMessage, id: string): Mail {
   const { status, severity, text, link, incident } = message
   // The headline before the news may be about other services.
   const news = text.replace(/^(.*?\. )??((New|Resolved): |(?=(New|Resolved), seen from))/, '')

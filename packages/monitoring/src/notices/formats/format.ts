@@ -3,7 +3,7 @@ import type { NotifyTarget } from '@windrose/config'
 import type { Notice } from '../compose-notice.ts'
 
 /** How a kind of receiver treats messages, and how they are composed for it. */
-export interface Format {
+export interface ReceiverFormat {
   /** Whether it keeps an alert for each update. The others get one end, since they take "up" for the end of all harm. */
   readonly keepsAlerts: boolean
   /** Whether it merges the alerts that have equal labels, so that every server sends to it at once. */
@@ -17,11 +17,11 @@ export interface Format {
   /** After so long, it gets its open alerts again. */
   readonly repeatMs: number
   /** Returns one body for each request. */
-  readonly print: (message: Message, context: PrintContext) => readonly object[]
+  readonly compose: (message: NoticeMessage, context: ComposeContext) => readonly object[]
 }
 
 /** A receiver that shows each message once, and keeps no state. */
-export const STATELESS: Omit<Format, 'print'> = {
+export const STATELESS: Omit<ReceiverFormat, 'compose'> = {
   keepsAlerts: false,
   mergesAlerts: false,
   forgetsAlerts: false,
@@ -30,7 +30,7 @@ export const STATELESS: Omit<Format, 'print'> = {
 }
 
 /** What the formats need of a notice. The message of `windrose notify test` has no more. */
-export type Message = Omit<Notice, 'kind' | 'harms'> & {
+export type NoticeMessage = Omit<Notice, 'kind' | 'harms'> & {
   readonly kind: Notice['kind'] | 'test'
   /** For PagerDuty and Alertmanager. */
   readonly alerts?: AlertChanges
@@ -48,7 +48,7 @@ export interface OpenAlerts {
 }
 
 /** What a format needs besides the message. */
-export interface PrintContext extends OpenAlerts {
+export interface ComposeContext extends OpenAlerts {
   /** Equal in all attempts to send one message to one receiver, and in no others. */
   readonly messageId: string
   readonly target: NotifyTarget
@@ -60,14 +60,14 @@ export interface PrintContext extends OpenAlerts {
 }
 
 /** The alerts that a message triggers and resolves. A test names none, because it has only one. */
-export function changesOf(message: Message): AlertChanges {
+export function changesOf(message: NoticeMessage): AlertChanges {
   return (
     message.alerts ?? (message.status === 'up' ? { firing: [], ended: [message] } : { firing: [message], ended: [] })
   )
 }
 
 /** A sentence to append for receivers that show only the text. The others have a field for the kind. */
-export function remedyOf({ status, kind }: Message): string {
+export function remedyOf({ status, kind }: NoticeMessage): string {
   return status === 'up' || kind === 'test' ? '' : ` What to do: ${seeRemedies([kind])}.`
 }
 

@@ -1,32 +1,42 @@
 import { hash } from 'node:crypto'
-import { changesOf, type Format, type Message, type PrintContext, shorten, TEXT_OCTETS_MAX } from './format.ts'
+import {
+  type ComposeContext,
+  changesOf,
+  type NoticeMessage,
+  type ReceiverFormat,
+  shorten,
+  TEXT_OCTETS_MAX,
+} from './format.ts'
 
 /** The format for PagerDuty. */
-export const PAGERDUTY: Format = {
+export const PAGERDUTY: ReceiverFormat = {
   keepsAlerts: true,
   mergesAlerts: false,
   forgetsAlerts: false,
   needsEnd: true,
   // A server without contact may have resolved a page whose harm lasts.
   repeatMs: 300_000,
-  print: printForPagerDuty,
+  compose: composeForPagerDuty,
 }
 
 /**
  * Prints the events for PagerDuty, one for each request. The host adds the routing key.
  * https://github.com/PagerDuty/developer-docs/blob/main/docs/events-API-v2/02-Trigger-Events.md
  */
-function printForPagerDuty(notice: Message, { target, namespace, attempts }: PrintContext): readonly object[] {
+function composeForPagerDuty(
+  notice: NoticeMessage,
+  { target, namespace, attempts }: ComposeContext,
+): readonly object[] {
   // Fleets, and receivers of different services, may share a routing key. The end of one alert must not end the other's.
   const scope = [namespace, ...(target.services ?? []), ...(target.team === undefined ? [] : [`team:${target.team}`])]
   const { status, kind, subject, severity, link, incident } = notice
   // Servers without contact give one outage different ids, so a key has none. A key has at most 255 characters.
-  const keyOf = (number: number): string => {
+  const dedupKey = (number: number): string => {
     const digest = hash('sha256', JSON.stringify([scope, kind, subject]), 'hex')
     return `windrose-${digest.slice(0, 32)}-${number}`
   }
   // PagerDuty drops the end of an alert that it does not have.
-  const resolve = (number: number): object => ({ event_action: 'resolve', dedup_key: keyOf(number) })
+  const resolve = (number: number): object => ({ event_action: 'resolve', dedup_key: dedupKey(number) })
   const { firing, ended } = changesOf(notice)
   const triggers = firing.map(({ update, text }) => {
     const payload = {
@@ -36,7 +46,7 @@ function printForPagerDuty(notice: Message, { target, namespace, attempts }: Pri
       class: kind,
       custom_details: { text: shorten(text, TEXT_OCTETS_MAX), incident: incident.id, update },
     }
-    return { event_action: 'trigger', dedup_key: keyOf(update), payload, client: 'windrose', client_url: link }
+    return { event_action: 'trigger', dedup_key: dedupKey(update), payload, client: 'windrose', client_url: link }
   })
   const unconfirmed = status === 'up' ? attempts : []
   return [...triggers, ...[...new Set([...ended.map(({ update }) => update), ...unconfirmed])].map(resolve)]

@@ -2,8 +2,8 @@ import { findServicesProblem, type NotifyTarget } from '@windrose/config'
 import { NoticeRefused, type Server } from '@windrose/core'
 import { fieldsOf } from '@windrose/fleet'
 import { printableText } from '@windrose/text'
-import { compareReceivers, type Outline, outlineReceivers, readOutlines } from './compare-receivers.ts'
-import { formatReceiver, NAME_LENGTH, nameOf, type OnResult } from './receivers.ts'
+import { compareReceivers, outlineReceivers, type ReceiverOutline, readOutlines } from './compare-receivers.ts'
+import { formatReceiver, NAME_LENGTH, type OnResult, receiverName } from './receivers.ts'
 
 /** What is wrong, by the name of the receiver. */
 type Faults = Map<string, string>
@@ -11,7 +11,7 @@ type Faults = Map<string, string>
 /** What a server shares about its receivers. */
 interface Published {
   readonly faults: Faults
-  readonly outlines: readonly Outline[] | undefined
+  readonly outlines: readonly ReceiverOutline[] | undefined
 }
 
 /**
@@ -43,7 +43,7 @@ export function watchReceivers(server: Server): OnResult {
 
   function report(): void {
     const teams = new Map(
-      targets().flatMap((one) => (one.team === undefined ? [] : [[nameOf(one), { team: one.team }]])),
+      targets().flatMap((target) => (target.team === undefined ? [] : [[receiverName(target), { team: target.team }]])),
     )
     fleet.problems.set(
       'receiver_unusable',
@@ -60,7 +60,7 @@ export function watchReceivers(server: Server): OnResult {
 
   function update(): void {
     const faults = targets().flatMap((target) => {
-      const name = nameOf(target)
+      const name = receiverName(target)
       const reason =
         unusable.get(name) ?? refusals.get(name) ?? findServicesProblem(target, served.current.compiled.configuration)
       return reason === undefined ? [] : [[name, `${formatReceiver(target, targets())}: ${reason}`] as const]
@@ -80,9 +80,9 @@ export function watchReceivers(server: Server): OnResult {
   }
 
   async function checkFiles(): Promise<void> {
-    for (const target of targets()) setFault(unusable, nameOf(target), await host.checkReceiver(target))
+    for (const target of targets()) setFault(unusable, receiverName(target), await host.checkReceiver(target))
     if (lifecycle.stopping.aborted) return
-    const names = targets().map(nameOf)
+    const names = targets().map(receiverName)
     for (const name of refusals.keys()) if (!names.includes(name)) setRefusal(name, undefined)
     update()
   }
@@ -97,8 +97,8 @@ export function watchReceivers(server: Server): OnResult {
     // A server that is cut off learns nothing about its receivers.
     if (lifecycle.stopping.aborted || (failure !== undefined && fleet.prober.isCut)) return
     const reason = failure instanceof NoticeRefused ? failure.summary : failure?.message
-    if (reason === undefined) unusable.delete(nameOf(target))
-    setRefusal(nameOf(target), reason === undefined ? undefined : `the last notification failed: ${reason}`)
+    if (reason === undefined) unusable.delete(receiverName(target))
+    setRefusal(receiverName(target), reason === undefined ? undefined : `the last notification failed: ${reason}`)
     update()
   }
 }

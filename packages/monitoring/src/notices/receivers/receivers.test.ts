@@ -9,7 +9,7 @@ import { SharedMemory } from '../../../../store/src/testing/memory-store.ts'
 import { TestClock } from '../../../../system/src/testing/test-clock.ts'
 import { openStandIn, ROUTING_KEY } from '../../testing/stand-in-receivers.ts'
 import { readFaults } from './receiver-problems.ts'
-import { nameOf, Receivers } from './receivers.ts'
+import { Receivers, receiverName } from './receivers.ts'
 
 const PATH = '/api/v1/notify/test'
 const HOOK = '{ url: "URL/hooks/top-secret" }'
@@ -99,11 +99,13 @@ describe('formats', () => {
   })
 
   test('receivers of different services at one address have alerts of their own', async () => {
-    await configure(...[PAGERDUTY, ALERTMANAGER].flatMap((one) => [one, one.replace('{', '{ services: [web],')]))
+    await configure(
+      ...[PAGERDUTY, ALERTMANAGER].flatMap((receiver) => [receiver, receiver.replace('{', '{ services: [web],')]),
+    )
     for (const target of targets()) await send('down', 0, { target })
     expect(standIn.open.size).toBe(2)
     expect(standIn.bodies.slice(2).map(([{ labels }]) => labels.services)).toEqual([undefined, 'web'])
-    expect(new Set(targets().map(nameOf)).size).toBe(4)
+    expect(new Set(targets().map(receiverName)).size).toBe(4)
   })
 
   test('a text of any length fits PagerDuty and Teams, and one of 1,500 characters arrives whole', async () => {
@@ -123,7 +125,7 @@ describe('formats', () => {
       `{"kind":"url","format":"json","url":"${standIn.url}/hooks/top-secret"}`,
       '{"kind":"command","command":"sh"}',
     ]
-    expect(targets().map(nameOf)).toEqual(
+    expect(targets().map(receiverName)).toEqual(
       earlier.map((text) => createHash('sha256').update(text).digest('hex').slice(0, 8)),
     )
   })

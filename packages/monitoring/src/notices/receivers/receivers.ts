@@ -1,8 +1,8 @@
 import { hash } from 'node:crypto'
 import type { NotifyTarget, ReceiverUrl } from '@windrose/config'
 import type { Server } from '@windrose/core'
-import type { Message, OpenAlerts } from '../formats/format.ts'
-import { formatOf } from '../formats/formats.ts'
+import type { NoticeMessage, OpenAlerts } from '../formats/format.ts'
+import { receiverFormatOf } from '../formats/formats.ts'
 
 /** Learns whether a receiver has accepted a notice. */
 export type OnResult = (target: NotifyTarget, failure: Error | undefined) => void
@@ -27,12 +27,12 @@ export class Receivers {
   }
 
   /** Rejects with the reason if the receiver does not accept the notice. */
-  async send(target: NotifyTarget, notice: Message, options: SendOptions = {}): Promise<void> {
+  async send(target: NotifyTarget, notice: NoticeMessage, options: SendOptions = {}): Promise<void> {
     const { host, fleet } = this.#server
     try {
-      for (const body of this.#print(target, notice, options)) {
+      for (const body of this.#compose(target, notice, options)) {
         const theirTime = await host.sendNotice(target, body, options.signal)
-        if (theirTime !== undefined) this.#offsets.set(nameOf(target), theirTime - fleet.clock.now())
+        if (theirTime !== undefined) this.#offsets.set(receiverName(target), theirTime - fleet.clock.now())
       }
     } catch (error) {
       this.#onResult?.(target, error as Error)
@@ -42,19 +42,19 @@ export class Receivers {
   }
 
   /** One body for each request. */
-  #print(
+  #compose(
     target: NotifyTarget,
-    notice: Message,
+    notice: NoticeMessage,
     { attempts = [0], tickets = [], event }: SendOptions,
   ): readonly object[] {
     const { clock } = this.#server.fleet
     const { namespace } = this.#server.served.current.compiled.configuration.health
-    const offset = this.#offsets.get(nameOf(target))
+    const offset = this.#offsets.get(receiverName(target))
     const times = { ourTime: clock.timeMs(), theirTime: offset === undefined ? undefined : clock.now() + offset }
     const { kind, subject, status, update, severity, incident } = notice
-    const identity = [namespace, nameOf(target), kind, subject, status, update, severity, event ?? incident.id]
+    const identity = [namespace, receiverName(target), kind, subject, status, update, severity, event ?? incident.id]
     const messageId = hash('sha256', JSON.stringify(identity), 'hex').slice(0, 32)
-    return formatOf(target).print(notice, { attempts, tickets, messageId, ...times, target, namespace })
+    return receiverFormatOf(target).compose(notice, { attempts, tickets, messageId, ...times, target, namespace })
   }
 }
 
@@ -67,7 +67,7 @@ export function hasScope({ services, team }: NotifyTarget): boolean {
 export const NAME_LENGTH = 8
 
 /** A name that is equal on all servers with the same target. Saved notices have it, so it must not change. */
-export function nameOf(target: NotifyTarget): string {
+export function receiverName(target: NotifyTarget): string {
   const address =
     target.kind === 'command'
       ? { command: target.command }
@@ -78,19 +78,19 @@ export function nameOf(target: NotifyTarget): string {
 }
 
 /** Formats a receiver by its command, address or host. A URL may contain a secret, so the rest of it is left out. */
-export function formatTarget(target: NotifyTarget): string {
+export function formatNotifyTarget(target: NotifyTarget): string {
   if (target.kind === 'command') return target.command
-  return target.envelope?.to ?? target.routingKey?.file ?? formatUrl(target)
+  return target.envelope?.to ?? target.routingKey?.file ?? formatReceiverUrl(target)
 }
 
 /** The file of a URL, or else its host. */
-export function formatUrl({ url, urlFile }: ReceiverUrl): string {
+export function formatReceiverUrl({ url, urlFile }: ReceiverUrl): string {
   return urlFile ?? URL.parse(url!)?.host ?? ''
 }
 
 /** The name of a receiver for people. If another one of `all` has the same host, file or command, it ends with its position. */
 export function formatReceiver(target: NotifyTarget, all: readonly NotifyTarget[]): string {
-  const printed = formatTarget(target)
-  const isShared = all.some((other) => other !== target && formatTarget(other) === printed)
-  return isShared ? `${printed} #${all.indexOf(target) + 1}` : printed
+  const text = formatNotifyTarget(target)
+  const isShared = all.some((other) => other !== target && formatNotifyTarget(other) === text)
+  return isShared ? `${text} #${all.indexOf(target) + 1}` : text
 }

@@ -5,9 +5,9 @@ import { ApiError, authorOf, type Caller, formatTime, requireTeam, type Server }
 import { within } from '@windrose/system'
 import { formatList, printableText } from '@windrose/text'
 import { dashboardUrl } from '../../status/dashboard-url.ts'
-import type { Message } from '../formats/format.ts'
-import { formatNameOf, formatOf } from '../formats/formats.ts'
-import { formatReceiver, formatUrl, type OnResult, Receivers } from './receivers.ts'
+import type { NoticeMessage } from '../formats/format.ts'
+import { receiverFormatName, receiverFormatOf } from '../formats/formats.ts'
+import { formatReceiver, formatReceiverUrl, type OnResult, Receivers } from './receivers.ts'
 
 type Results = Output<'POST /api/v1/notify/test'>
 type Tested = Results['receivers'][number]
@@ -30,11 +30,11 @@ export function addTestRoute(server: Server, onResult: OnResult): void {
 
   async function test(
     target: NotifyTarget,
-    start: Message,
+    start: NoticeMessage,
     hold: () => Promise<unknown>,
     signal: AbortSignal,
   ): Promise<Outcome> {
-    const send = (message: Message): Promise<Error | undefined> =>
+    const send = (message: NoticeMessage): Promise<Error | undefined> =>
       receivers.send(target, message, { signal }).then(
         () => undefined,
         (error: Error) => error,
@@ -42,7 +42,7 @@ export function addTestRoute(server: Server, onResult: OnResult): void {
     const refusal = await send(start)
     if (refusal === undefined) await hold()
     // The alert may be open although the response was lost.
-    const needsEnd = refusal === undefined || formatOf(target).needsEnd
+    const needsEnd = refusal === undefined || receiverFormatOf(target).needsEnd
     const endRefusal = needsEnd ? await send(endOf(start, host.clock.wallMs())) : undefined
     onResult(target, refusal ?? endRefusal)
     const reason =
@@ -57,8 +57,8 @@ export function addTestRoute(server: Server, onResult: OnResult): void {
   }
 
   async function callHeartbeat(target: ReceiverUrl, position: number, all: readonly ReceiverUrl[]): Promise<Tested> {
-    const name = formatUrl(target)
-    const isShared = all.some((other) => other !== target && formatUrl(other) === name)
+    const name = formatReceiverUrl(target)
+    const isShared = all.some((other) => other !== target && formatReceiverUrl(other) === name)
     const named = { receiver: isShared ? `${name} #${position + 1}` : name, format: 'heartbeat' }
     try {
       return { ...named, result: 'accepted', reason: null, reply: await host.sendHeartbeat(target) }
@@ -95,7 +95,7 @@ export function addTestRoute(server: Server, onResult: OnResult): void {
         ? (configuration.heartbeats ?? []).map(callHeartbeat)
         : chosen.map(async (target) => ({
             receiver: formatReceiver(target, configuration.notify),
-            format: formatNameOf(target),
+            format: receiverFormatName(target),
             ...(await (target.kind === 'command' && !commands
               ? skip(target)
               : test(target, start, hold, givenUp.signal))),
@@ -121,9 +121,9 @@ export function addTestRoute(server: Server, onResult: OnResult): void {
 /** Throws an ApiError for an unknown team or receiver. */
 function chooseReceivers(configuration: Configuration, { team, receiver }: TestRequest): readonly NotifyTarget[] {
   if (team !== undefined) requireTeam(configuration, team)
-  const allowed = configuration.notify.filter((one) => team === undefined || one.team === team)
+  const allowed = configuration.notify.filter((target) => team === undefined || target.team === team)
   if (receiver === undefined || allowed.length === 0) return allowed
-  const names = allowed.map((one) => formatReceiver(one, configuration.notify))
+  const names = allowed.map((target) => formatReceiver(target, configuration.notify))
   if (names.includes(receiver)) return [allowed[names.indexOf(receiver)]!]
   const known = formatList(
     names.map((name) => `"${name}"`),
@@ -138,7 +138,7 @@ const NAMES_MAX = 20
 const LAST_MAIL_MS = 5000
 
 /** It has an incident without a site, so that programs which read other notices find their fields. */
-function composeTest({ id, host, served }: Server, by: string): Message {
+function composeTest({ id, host, served }: Server, by: string): NoticeMessage {
   const now = host.clock.wallMs()
   const at = formatTime(now)
   const times = { firstFailureAt: at, downAt: at, cachesExpireAt: at, upAt: null }
@@ -165,7 +165,7 @@ function composeTest({ id, host, served }: Server, by: string): Message {
   }
 }
 
-function endOf(start: Message, now: number): Message {
+function endOf(start: NoticeMessage, now: number): NoticeMessage {
   const text = `TEST: the test of windrose server ${start.subject} is over.`
   return { ...start, status: 'up', text, incident: { ...start.incident, upAt: formatTime(now) } }
 }

@@ -5,7 +5,7 @@ import type { Harm } from '../harms.ts'
 import type { OpenAlert, SharedPage } from '../sent-notices.ts'
 import { AGREE_MS, FLAPPING_MS, type ToldHarms } from '../told-harms.ts'
 import { claimsOf, neededClaims } from './claims.ts'
-import { readPools } from './weigh-news.ts'
+import { readPoolTests } from './weigh-news.ts'
 
 /** A page that a receiver with `page_after` has got, from any server. */
 export interface RecentPage {
@@ -58,9 +58,9 @@ export class ClaimedHarms {
   /** The alerts of this topic, each also with the harms that share it. */
   extend(alerts: readonly OpenAlert[]): readonly OpenAlert[] {
     const shared = this.#keysByPage()
-    return alerts.map((one) => {
-      const keys = shared.get(this.#recorded.find(({ update }) => update === one.update))
-      return keys === undefined ? one : { ...one, harms: [one.harms, ...keys].join(' ') }
+    return alerts.map((alert) => {
+      const keys = shared.get(this.#recorded.find(({ update }) => update === alert.update))
+      return keys === undefined ? alert : { ...alert, harms: [alert.harms, ...keys].join(' ') }
     })
   }
 
@@ -91,13 +91,13 @@ export class ClaimedHarms {
       harmsIn(alert).filter(({ isOver }) => !isOver),
       ({ key }) => key,
     )
-    const { isHeld } = readPools(alert, overrides)
+    const { isHeld } = readPoolTests(alert, overrides)
     const fits = (key: string, page: RecentPage): boolean =>
       present
         .get(key)
         ?.every(
           (harm) =>
-            neededClaims(alert, harm).every((one) => page.claims.has(one)) &&
+            neededClaims(alert, harm).every((claim) => page.claims.has(claim)) &&
             this.#isInTime(harm, page, moment) &&
             !isHeld(harm),
         ) === true
@@ -120,7 +120,7 @@ export class ClaimedHarms {
     const flapping = new Set(harmsIn(alert).flatMap(({ key, service }) => (this.#harms.lasts(key) ? service : [])))
     const isStale = (page: RecentPage, { service }: Harm): boolean => stale.has(page) && !flapping.has(service)
     for (const [key, same] of Map.groupBy(this.#harms.news, (harm) => harm.key)) {
-      const page = pages.find((one) => one.isOpen && fits(key, one) && !isStale(one, same[0]!))
+      const page = pages.find((recent) => recent.isOpen && fits(key, recent) && !isStale(recent, same[0]!))
       if (page !== undefined) this.#pageOf.set(key, page)
       else if (!this.#outlasting.has(key) && same.some((harm) => hasReturned(alert, harm, moment)))
         this.#harms.markReturned(key)
@@ -170,7 +170,7 @@ function hasReturned(about: Alert, harm: Harm, { pages, now }: SharingMoment): b
     if (isOpen || overMs >= FLAPPING_MS) return false
     // A pool that half works may lose its last address now and then.
     const own = overMs < 2 * AGREE_MS ? claimsOf({ about, harm, isFlapping: false }) : neededClaims(about, harm)
-    return own.some((one) => claims.has(one))
+    return own.some((claim) => claims.has(claim))
   })
 }
 

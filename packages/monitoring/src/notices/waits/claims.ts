@@ -4,7 +4,7 @@
  * this service get errors.
  */
 
-import { LastResult } from '@windrose/system'
+import { Memo } from '@windrose/system'
 import { parsePoolId } from '@windrose/text'
 import type { Alert } from '../alert.ts'
 import { type Harm, harmKey } from '../harms.ts'
@@ -26,7 +26,7 @@ export function neededClaims({ kind, subject }: About, harm: Harm): readonly str
 }
 
 /** Each beat tests all shared harms, and a lost site has thousands. */
-const OF_POOLS = new LastResult<readonly string[]>()
+const OF_POOLS = new Memo<readonly string[]>()
 
 /** Whether a harm means that users get errors. All do but a failover that works, which costs few requests. */
 export function causesErrors({ about, harm, isFlapping }: NamedHarm): boolean {

@@ -8,7 +8,7 @@ import { causesErrors, listClaims, type NamedHarm } from './claims.ts'
 import type { WeighedNews } from './weigh-news.ts'
 
 /** What a notice to a receiver with `page_after` may say beside its own news. */
-export interface Sharing {
+export interface PageSharing {
   readonly weighed: WeighedNews | undefined
   /** The pools of its incident that await failback, as `service/site`. */
   readonly held: readonly string[]
@@ -51,16 +51,16 @@ export interface SharedNotice {
 /** A page names and claims what waits in other topics. A ticket wakes nobody, so it stands for nothing else. */
 export function composeShared(
   news: Omit<Mention, 'seenFrom'>,
-  { held, waiting, shared, suspects }: Sharing,
+  { held, waiting, shared, suspects }: PageSharing,
   { update, at, isTicket, first, titleOf }: Context,
 ): SharedNotice {
   const remarksOf = (keys: ReadonlySet<string>): readonly string[] => {
     const updates = new Set(
-      first?.pages?.flatMap(({ update, own }) => (own.split(' ').some((one) => keys.has(one)) ? update : [])),
+      first?.pages?.flatMap(({ update, own }) => (own.split(' ').some((key) => keys.has(key)) ? update : [])),
     )
-    const own = shared.map((one) => ({
-      ...one,
-      harms: one.harms.filter(({ key }) => updates.has(one.topic.shared.pageOf(key)!.update)),
+    const own = shared.map((mention) => ({
+      ...mention,
+      harms: mention.harms.filter(({ key }) => updates.has(mention.topic.shared.pageOf(key)!.update)),
     }))
     return describeMentions(
       own.filter(({ harms }) => harms.length > 0),
@@ -72,10 +72,11 @@ export function composeShared(
 
   // A site that is only listed must itself say that clients have no address.
   const listed = new Set(worstFirst(waiting).slice(DESCRIBED))
-  const namedOf = (one: Mention): readonly Harm[] =>
-    one.harms.filter(({ kind }) => kind !== 'no_address' || !listed.has(one))
-  const named = [news, ...waiting.map((one) => ({ ...one, harms: namedOf(one) }))].flatMap(({ topic, alert, harms }) =>
-    harms.map((harm): NamedHarm => ({ about: alert, harm, isFlapping: topic.harms.isFlapping(harm) })),
+  const namedOf = (mention: Mention): readonly Harm[] =>
+    mention.harms.filter(({ kind }) => kind !== 'no_address' || !listed.has(mention))
+  const named = [news, ...waiting.map((mention) => ({ ...mention, harms: namedOf(mention) }))].flatMap(
+    ({ topic, alert, harms }) =>
+      harms.map((harm): NamedHarm => ({ about: alert, harm, isFlapping: topic.harms.isFlapping(harm) })),
   )
   // Probes need minutes to confirm that a pool half works, each pool by chance.
   const failing = named.some(causesErrors) ? suspects : []
@@ -109,7 +110,7 @@ function describeMentions(all: readonly Mention[], titleOf: Context['titleOf']):
   const mentions = worstFirst(all)
   const more = mentions.slice(DESCRIBED).map(({ alert }) => titleOf(alert.subject) || alert.kind)
   return [
-    ...mentions.slice(0, DESCRIBED).map((one) => describeAlso(one, titleOf)),
+    ...mentions.slice(0, DESCRIBED).map((mention) => describeAlso(mention, titleOf)),
     ...describePools('Also affected:', more),
   ]
 }

@@ -12,19 +12,22 @@ beforeEach(() => {
 /** Lets a pool fail, beside those of other sites. */
 function fail(site, service = 'web', outage = {}, more = {}) {
   const before = world.incidents
-  const open = before.find((one) => one.site === site && one.upAt === undefined)
+  const open = before.find((incident) => incident.site === site && incident.upAt === undefined)
   world.down(site)
   const hurt = { ...failed(service, world.time), ...more }
   Object.assign(hurt.outages[0], outage)
-  const services = [...(open?.services.filter((one) => one.service !== service) ?? []), hurt]
-  world.incidents = [{ ...(open ?? world.incidents[0]), services }, ...before.filter((one) => one.site !== site)]
+  const services = [...(open?.services.filter((affected) => affected.service !== service) ?? []), hurt]
+  world.incidents = [
+    { ...(open ?? world.incidents[0]), services },
+    ...before.filter((incident) => incident.site !== site),
+  ]
 }
 
 function repair(site, service?) {
   const before = world.incidents
-  world.incidents = before.filter((one) => one.site === site)
+  world.incidents = before.filter((incident) => incident.site === site)
   world.up(service)
-  world.incidents = [...world.incidents, ...before.filter((one) => one.site !== site)]
+  world.incidents = [...world.incidents, ...before.filter((incident) => incident.site !== site)]
 }
 
 async function blink(seconds, ...sites) {
@@ -93,7 +96,7 @@ test.each([
     await blink(8, 'fra')
     await world.pass(gap)
   }
-  expect(messages().filter((one) => one.startsWith('down'))).toEqual(expected)
+  expect(messages().filter((message) => message.startsWith('down'))).toEqual(expected)
 })
 
 test('harm that returns after its page gets one more, which stays open while it wobbles', async () => {
@@ -360,7 +363,9 @@ test('a pool that has awaited failback since yesterday has no clients, so its fa
 
 describe('with Alertmanager', () => {
   const firing = () =>
-    [...new Map(world.alerts.map((one) => [JSON.stringify(one.labels), one])).values()].filter(({ endsAt }) => !endsAt)
+    [...new Map(world.alerts.map((alert) => [JSON.stringify(alert.labels), alert])).values()].filter(
+      ({ endsAt }) => !endsAt,
+    )
   beforeEach(() => {
     world.target = { ...ALERTMANAGER, ...WAIT }
   })

@@ -1,4 +1,4 @@
-import type { Kind } from '@windrose/api'
+import type { AlertKind } from '@windrose/api'
 import { type NotifyTarget, receivesService } from '@windrose/config'
 import type { Server } from '@windrose/core'
 import type { LivedTime } from '@windrose/system'
@@ -6,11 +6,11 @@ import { serviceOfId } from '@windrose/text'
 import { type Alert, harmsIn } from '../alert.ts'
 import type { AlertWatch } from '../alert-watch.ts'
 import { type Harm, hasNoAddress } from '../harms.ts'
-import { type NewHarm, type Sender, whenSure } from '../send-now.ts'
+import { type NewHarm, type NoticeSender, whenSure } from '../send-now.ts'
 import type { SentNotice } from '../sent-notices.ts'
 import type { Topic } from '../topic.ts'
 import type { RecentPage } from './claimed-harms.ts'
-import type { Mention, Sharing } from './compose-shared.ts'
+import type { Mention, PageSharing } from './compose-shared.ts'
 import { listHeld, type WeighedNews, weighNews } from './weigh-news.ts'
 
 /** One topic at one receiver. */
@@ -21,7 +21,7 @@ interface Channel {
   readonly topic: Topic
   readonly siblings: ReadonlyMap<string, Topic>
   readonly sent: SentNotice | undefined
-  readonly sender: Sender
+  readonly sender: NoticeSender
 }
 
 /** What `page_after` changes for a receiver (A13): a harm must have lasted, and one fault makes one page. Other receivers pass through. */
@@ -69,7 +69,7 @@ export class Waits {
   }
 
   /** Undefined if the channel shares no pages. */
-  findSharing(channel: Channel, isNews: boolean): Sharing | undefined {
+  findSharing(channel: Channel, isNews: boolean): PageSharing | undefined {
     const { target, name, about } = channel
     if (!sharesPages(target, about.kind)) return undefined
     const shared = this.#findMentions(channel, ({ shared }, alert) =>
@@ -117,12 +117,12 @@ export class Waits {
 }
 
 /** For how many milliseconds a harm of this kind must have lasted. */
-function pageAfterOf({ pageAfterMs = 0 }: NotifyTarget, kind: Kind): number {
+function pageAfterOf({ pageAfterMs = 0 }: NotifyTarget, kind: AlertKind): number {
   return kind === 'site_down' || kind === 'pool_unreliable' ? pageAfterMs : 0
 }
 
 /** Whether alerts of this kind share pages. The alarms do, although they have timers of their own. */
-export function sharesPages(target: NotifyTarget, kind: Kind): boolean {
+export function sharesPages(target: NotifyTarget, kind: AlertKind): boolean {
   const isAlarm = kind === 'answers_failing' || kind === 'requests_failing'
   return pageAfterOf(target, isAlarm ? 'site_down' : kind) > 0
 }

@@ -1,5 +1,5 @@
 import { isDrainAfterFall, type Override } from '@windrose/overrides'
-import { LastResult } from '@windrose/system'
+import { Memo } from '@windrose/system'
 import { formatOverrideTarget } from '@windrose/text'
 import type { Alert } from '../alert.ts'
 import type { Harm } from '../harms.ts'
@@ -25,7 +25,7 @@ export function weighNews(
   overrides: readonly Override[],
   pagedAt: number | undefined,
 ): WeighedNews {
-  const { isIdle, isHeld } = readPools(alert, overrides)
+  const { isIdle, isHeld } = readPoolTests(alert, overrides)
   const felt = harms.news.filter((harm) => !isIdle(harm))
   return {
     lastedMs: harms.waitedMsOf(felt.length > 0 ? felt : harms.news),
@@ -49,7 +49,7 @@ export function listHeld(alert: Alert | undefined, overrides: readonly Override[
 }
 
 /** Returns two tests for a harm: whether its pool had no clients, and whether it awaits failback because of this failure. */
-export function readPools(
+export function readPoolTests(
   { incident }: Alert,
   overrides: readonly Override[],
 ): Readonly<Record<'isIdle' | 'isHeld', (harm: Harm) => boolean>> {
@@ -70,10 +70,10 @@ export function readPools(
 
 /** By `service/site`: since when the pool awaits failback, in epoch milliseconds. */
 function findHolds(overrides: readonly Override[]): ReadonlyMap<string, number> {
-  return new Map(overrides.filter(isDrainAfterFall).map((one) => [formatOverrideTarget(one.target), one.createdAt]))
+  return new Map(overrides.filter(isDrainAfterFall).map((hold) => [formatOverrideTarget(hold.target), hold.createdAt]))
 }
 
-const HOLDS = new LastResult<ReadonlyMap<string, number>>()
+const HOLDS = new Memo<ReadonlyMap<string, number>>()
 /** Clients leave an unreliable pool on an early verdict, which may come so long before the incident. */
 const EARLY_VERDICT_MS = 300_000
 /** Another server may see a pool fail so much earlier. */

@@ -1,15 +1,15 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { CommandFailure } from '@windrose/terminal'
-import { Edits } from '../edits/edits.ts'
-import { digestOf } from '../file-content.ts'
+import { FileEdits } from '../edits/edits.ts'
+import { fileDigest } from '../file-content.ts'
 import { FLEET_FOLDER } from '../layout.ts'
-import { sourceOf } from '../machine-folder.ts'
+import { folderFileOf } from '../machine-folder.ts'
 import { readProgress, writeProgress } from '../machine-progress.ts'
 import { machineOf } from '../member.ts'
 import { MEMBERS_FILE } from '../members-file.ts'
-import { type Fleet, type FolderMember, formatRecord, membersOf } from '../read-folder.ts'
-import { type Change, changeMachine } from './change-machine.ts'
+import { type FleetFolder, type FolderMember, fleetMembers, formatRecord } from '../read-folder.ts'
+import { changeMachine, type MemberChange } from './change-machine.ts'
 import type { PublishedMove } from './change-settings.ts'
 import { changeSettings } from './change-settings.ts'
 
@@ -22,12 +22,12 @@ export interface FolderChange {
 }
 
 /** Works a change of `member` into the folders of the machines of `others`, and into the fleet settings. */
-export function changeFolder(others: Fleet, change: Change, member: FolderMember): FolderChange {
+export function changeFolder(others: FleetFolder, change: MemberChange, member: FolderMember): FolderChange {
   const { dir, zone } = others
-  const edits = new Edits()
-  const members = membersOf(others)
+  const edits = new FileEdits()
+  const members = fleetMembers(others)
   const isJoining = change.joins !== undefined
-  const folders = members.map((one) => join(dir, machineOf(one)))
+  const folders = members.map((other) => join(dir, machineOf(other)))
   for (const folder of folders) changeMachine(edits, folder, change)
   edits.set(join(dir, MEMBERS_FILE), formatRecord(zone, isJoining ? [...members, member] : members))
   const count = edits.files.length
@@ -48,11 +48,11 @@ export function changeFolder(others: Fleet, change: Change, member: FolderMember
 }
 
 /** The machine makes the same edits when it learns of the member, so they must not count as the operator's. */
-function agreedAfter(edits: Edits, folder: string): Readonly<Record<string, string>> {
+function agreedAfter(edits: FileEdits, folder: string): Readonly<Record<string, string>> {
   const entries = Object.entries(readProgress(folder).agreed).map(([path, digest]) => {
-    const file = sourceOf(folder, path)
-    const follows = edits.files.includes(file) && digestOf(readFileSync(file)) === digest
-    return [path, follows ? digestOf(Buffer.from(edits.textOf(file))) : digest]
+    const file = folderFileOf(folder, path)
+    const follows = edits.files.includes(file) && fileDigest(readFileSync(file)) === digest
+    return [path, follows ? fileDigest(Buffer.from(edits.textOf(file))) : digest]
   })
   return Object.fromEntries(entries)
 }

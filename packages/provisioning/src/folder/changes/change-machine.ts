@@ -4,15 +4,15 @@ import { type FleetKeys, readFleetKeys, readWriterKey, writerKey } from '@windro
 import { CommandFailure } from '@windrose/terminal'
 import { AGENT_FILE } from '../agent-file.ts'
 import { addItem, removeItem } from '../edits/edit-yaml.ts'
-import { type Edits, parseSettings, storesOf } from '../edits/edits.ts'
+import { type FileEdits, parseSettings, storeUrlsOf } from '../edits/edits.ts'
 import { KEY_FILE, OWN_FILE } from '../layout.ts'
-import { formatKeyFile, type Member, machineOf, randomSecret, userOf } from '../member.ts'
+import { type FleetMember, formatKeyFile, machineOf, machineUserOf, randomSecret } from '../member.ts'
 import { formatStore } from '../own-values.ts'
 import { ADMINISTRATOR, ADMINISTRATOR_FILE, formatAdministrator, formatUser, STORE_FILE } from '../store-files.ts'
 
 /** A member that joins or leaves the fleet. All of it is public. */
-export interface Change {
-  readonly member: Member
+export interface MemberChange {
+  readonly member: FleetMember
   /** Undefined if it leaves. */
   readonly joins?: { readonly publicKey: KeyObject; readonly passwordHash: string } | undefined
   /** The URL of its store, if it has one. */
@@ -23,13 +23,13 @@ export interface Change {
  * Works a change into the files of another machine: its folder from `init`, or its /etc. Only the lines about that member change, so
  * keys and passwords that were rotated on the machine stay. Doing it twice changes nothing more.
  */
-export function changeMachine(edits: Edits, dir: string, change: Change): void {
+export function changeMachine(edits: FileEdits, dir: string, change: MemberChange): void {
   const keys = join(dir, KEY_FILE)
   const own = join(dir, OWN_FILE)
   const store = join(dir, STORE_FILE)
   edits.change(keys, (text) => changeKeys(keys, text, change))
   edits.change(store, (text) => {
-    if (findUser(text, ADMINISTRATOR) !== undefined) return changeUsers(text, change)
+    if (findRedisUser(text, ADMINISTRATOR) !== undefined) return changeUsers(text, change)
     const password = randomSecret()
     edits.addSecret(join(dir, ADMINISTRATOR_FILE), `${password}\n`, store)
     return changeUsers(addLine(text, formatAdministrator(password)), change)
@@ -40,7 +40,7 @@ export function changeMachine(edits: Edits, dir: string, change: Change): void {
 }
 
 /** The rules of a user in redis.conf. */
-export function findUser(text: string, user: string): string | undefined {
+export function findRedisUser(text: string, user: string): string | undefined {
   return new RegExp(`^user ${user} (.*)`, 'm').exec(text)?.[1]
 }
 
@@ -52,11 +52,13 @@ export function parseKeys(file: string, text: string): FleetKeys {
 }
 
 /** The text of fleet.yaml with a member's key added or removed. */
-export function changeKeys(file: string, text: string, { member, joins }: Change): string {
+export function changeKeys(file: string, text: string, { member, joins }: MemberChange): string {
   const keys = new Map(parseKeys(file, text))
   const writer = writerKey(member)
   // The two would share a Redis user.
-  const namesake = keys.keys().find((one) => one !== writer && machineOf(readWriterKey(one)!) === machineOf(member))
+  const namesake = keys
+    .keys()
+    .find((known) => known !== writer && machineOf(readWriterKey(known)!) === machineOf(member))
   if (namesake !== undefined && !keys.has(writer))
     throw new CommandFailure(
       `${file} has ${namesake}, and not ${writer}: ${joins === undefined ? 'name that' : 'remove that first'}; nothing has changed`,
@@ -71,10 +73,10 @@ export function changeKeys(file: string, text: string, { member, joins }: Change
 }
 
 /** The text of redis.conf with a member's user added or removed. */
-export function changeUsers(text: string, { member, joins }: Change): string {
-  const user = userOf(machineOf(member))
+export function changeUsers(text: string, { member, joins }: MemberChange): string {
+  const user = machineUserOf(machineOf(member))
   if (joins === undefined) return text.replace(new RegExp(`^user ${user} .*\n?`, 'm'), '')
-  if (findUser(text, user) !== undefined) return text
+  if (findRedisUser(text, user) !== undefined) return text
   return addLine(text, formatUser(member, joins.passwordHash, /~windrose:\{([\w.-]+)\}/.exec(text)?.[1]))
 }
 
@@ -83,10 +85,10 @@ function addLine(text: string, line: string): string {
 }
 
 /** The text of windrose.yaml with a member's store added or removed. */
-export function changeStores(file: string, text: string, { joins, store }: Change): string {
+export function changeStores(file: string, text: string, { joins, store }: MemberChange): string {
   if (store === undefined) return text
   const settings = parseSettings(file, text)
-  const index = storesOf(settings).indexOf(store)
+  const index = storeUrlsOf(settings).indexOf(store)
   const name = settings.health?.name
   if (joins === undefined) return removeItem(text, ['health', 'stores'], index)
   return index < 0 && name !== undefined ? addItem(text, ['health', 'stores'], formatStore(store, name)) : text

@@ -1,13 +1,13 @@
 import { join } from 'node:path'
-import { addItem, removeItem, scalar } from '../edits/edit-yaml.ts'
+import { addItem, removeItem, yamlScalar } from '../edits/edit-yaml.ts'
 import { editZone, hasServer } from '../edits/edit-zone.ts'
-import { type Edits, parseSettings, type WrittenSettings } from '../edits/edits.ts'
-import type { Member } from '../member.ts'
+import { type FileEdits, parseSettings, type WrittenSettings } from '../edits/edits.ts'
+import type { FleetMember } from '../member.ts'
 import type { FolderMember } from '../read-folder.ts'
 import { FLEET_FILE } from '../revision/pulled-header.ts'
 
 /** A member that joins or leaves. */
-export interface Move {
+export interface MemberMove {
   readonly member: FolderMember
   readonly isJoining: boolean
 }
@@ -24,14 +24,18 @@ export interface ChangedZones {
 
 /** The fleet settings: the operator's files, or those of the revision in force. */
 interface Settings {
-  readonly files: Pick<Edits, 'change'>
+  readonly files: Pick<FileEdits, 'change'>
   readonly dir: string
   /** The servers' host names are in this zone. */
   readonly zone: string
 }
 
 /** Works a move into the list of vantages and the zone files. Doing it twice changes nothing more. */
-export function changeSettings({ files, dir, zone }: Settings, move: Move, others: readonly Member[]): ChangedZones {
+export function changeSettings(
+  { files, dir, zone }: Settings,
+  move: MemberMove,
+  others: readonly FleetMember[],
+): ChangedZones {
   const file = join(dir, FLEET_FILE)
   const { member, isJoining } = move
   let settings: WrittenSettings = {}
@@ -47,7 +51,7 @@ export function changeSettings({ files, dir, zone }: Settings, move: Move, other
   const byHand = new Set<string>()
   const taken = new Set<string>()
   const read = new Set<string>()
-  for (const [path, group] of Map.groupBy(listZoneFiles(settings, dir), (one) => one.path)) {
+  for (const [path, group] of Map.groupBy(listZoneFiles(settings, dir), (zoneFile) => zoneFile.path)) {
     const apexes = group.map(({ apex }) => apex)
     const addTo = (set: Set<string>): void => {
       for (const apex of apexes) set.add(apex)
@@ -55,7 +59,7 @@ export function changeSettings({ files, dir, zone }: Settings, move: Move, other
     // Only the zone of the servers' names tells which records are their addresses.
     const origin = apexes.includes(zone) ? zone : apexes[0]!
     const edit = (text: string): string => {
-      const model = hosts.find((one) => hasServer(origin, text, one))
+      const model = hosts.find((candidate) => hasServer(origin, text, candidate))
       if (model !== undefined) addTo(read)
       if (isJoining && hasServer(origin, text, host)) {
         addTo(taken)
@@ -95,12 +99,12 @@ export function listZoneFiles(
 function changeVantages(
   { health, geo, include }: WrittenSettings,
   text: string,
-  { member: { vantage }, isJoining }: Move,
-  others: readonly Member[],
+  { member: { vantage }, isJoining }: MemberMove,
+  others: readonly FleetMember[],
 ): string {
   const vantages = health?.vantages ?? {}
   const path = ['health', 'vantages']
-  if (isJoining) return Object.hasOwn(vantages, vantage) ? text : addItem(text, path, `${scalar(vantage)}: {}`)
+  if (isJoining) return Object.hasOwn(vantages, vantage) ? text : addItem(text, path, `${yamlScalar(vantage)}: {}`)
   const isNeeded = others.some((other) => other.vantage === vantage) || Object.keys(vantages[vantage] ?? {}).length > 0
   return isNeeded || (geo?.networks ?? include) !== undefined
     ? text
@@ -108,7 +112,7 @@ function changeVantages(
 }
 
 /** A member's joining or leaving, with what it changes in the fleet settings. */
-export interface PublishedMove extends Move, ChangedZones {
+export interface PublishedMove extends MemberMove, ChangedZones {
   /** Whether the fleet settings in force lack it. */
   readonly needsApply: boolean
 }

@@ -14,7 +14,7 @@ export function readReceivers(file: string): readonly Receiver[] | undefined {
   const { notify, ...others } = parseSettings(file)
   if (notify === undefined && Object.keys(others).length === 0) return undefined
   const receivers = notify ?? []
-  const isEntry = (one: unknown): boolean => typeof one === 'object' && one !== null && !Array.isArray(one)
+  const isEntry = (entry: unknown): boolean => typeof entry === 'object' && entry !== null && !Array.isArray(entry)
   if (Object.keys(others).length > 0 || !Array.isArray(receivers) || !receivers.every(isEntry))
     throw new CommandFailure(
       `${file}: expected only "notify", with a list of receivers. Correct it first; nothing has changed`,
@@ -56,10 +56,10 @@ export function followReceivers(
   if (gone.length + added.length === 0) return text
   if (own.length > gone.length) {
     const rest = gone.reduceRight((edited, i) => removeItem(edited, ['notify'], i), text)
-    return added.reduce((edited, one) => addItem(edited, ['notify'], one), rest)
+    return added.reduce((edited, receiver) => addItem(edited, ['notify'], receiver), rest)
   }
   const rest = removeKey(text, ['notify']).trimEnd()
-  return `${rest}\n${added.length === 0 ? '' : `\nnotify:\n${added.map((one) => `  - ${one}\n`).join('')}`}`
+  return `${rest}\n${added.length === 0 ? '' : `\nnotify:\n${added.map((receiver) => `  - ${receiver}\n`).join('')}`}`
 }
 
 /** The ids of the receivers in a server's windrose.yaml. */
@@ -72,7 +72,7 @@ export function listReceiverIds(file: string, text: string): string[] {
 export function formatReceivers(receivers: readonly Receiver[]): string {
   return `# The receivers of all servers. A file that one names, such as its url_file, belongs in this folder.
 # After a change: windrose fleet sync
-notify:${receivers.map((one) => `\n  - ${formatReceiver(one)}`).join('')}\n`
+notify:${receivers.map((receiver) => `\n  - ${formatReceiver(receiver)}`).join('')}\n`
 }
 
 /** As YAML on one line. */

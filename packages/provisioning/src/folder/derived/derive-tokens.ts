@@ -1,19 +1,19 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { formatFirst } from '@windrose/text'
-import { digestOf } from '../file-content.ts'
+import { fileDigest } from '../file-content.ts'
 import { IGNORE_FILE } from '../ignore-secrets.ts'
 import { TOKENS_FILE } from '../layout.ts'
-import { type Derivation, type ServerFolder, write } from './server-folder.ts'
+import { type Derivation, type ServerFolder, writeDerivedFile } from './server-folder.ts'
 import { sharedFolderIn } from './sources.ts'
 import {
-  describeLoss,
+  describeLostTokens,
   formatTokenList,
   isUpToDate,
   listMissing,
   listUnequal,
-  mergeTokens,
-  NO_TOKENS,
+  mergeTokenLists,
+  NO_TOKEN_LIST,
   readTokenList,
   type TokenList,
 } from './token-list.ts'
@@ -33,7 +33,7 @@ export function deriveTokens(
   const name = tokenNameIn(dir)
   const lists = copies.flatMap((copy) => (copy.tokenPath === undefined ? [] : copy.tokens))
   const filed = readTokenList(join(dir, name))
-  const tokens = mergeTokens([filed, ...lists, found ?? NO_TOKENS])
+  const tokens = mergeTokenLists([filed, ...lists, found ?? NO_TOKEN_LIST])
   // A token that was deleted by hand leaves no trace, so only the servers know why a file of theirs lacks a token.
   const partial = new Set(lists.flatMap((list) => listUnequal(tokens, list)))
   if (found === undefined && !existsSync(join(dir, name)) && partial.size > 0) {
@@ -43,12 +43,13 @@ export function deriveTokens(
     return
   }
   // A copy that nobody has edited shows what the shared file had.
-  const former = mergeTokens(copies.filter((copy) => !copy.hasEditedTokens(name)).map((copy) => copy.tokens))
-  const lost = listMissing(filed, tokens).filter((one) => former.tokens.some((token) => token.name === one))
-  if (lost.length > 0) done.errors.push(describeLoss(name, lost))
+  const former = mergeTokenLists(copies.filter((copy) => !copy.hasEditedTokens(name)).map((copy) => copy.tokens))
+  const lost = listMissing(filed, tokens).filter((name) => former.tokens.some((token) => token.name === name))
+  if (lost.length > 0) done.errors.push(describeLostTokens(name, lost))
   // The user's own rules for git do not know this folder.
   if (!existsSync(join(dir, sharedFolderIn(dir))))
-    write(dir, `${sharedFolderIn(dir)}/${IGNORE_FILE}`, '# It has secrets.\n*\n', 0o644, done)
-  if (!isUpToDate(filed, tokens) || !existsSync(join(dir, name))) write(dir, name, formatTokenList(tokens), 0o644, done)
-  for (const copy of copies) copy.followTokens(name, tokens, digestOf(Buffer.from(formatTokenList(filed))))
+    writeDerivedFile(dir, `${sharedFolderIn(dir)}/${IGNORE_FILE}`, '# It has secrets.\n*\n', 0o644, done)
+  if (!isUpToDate(filed, tokens) || !existsSync(join(dir, name)))
+    writeDerivedFile(dir, name, formatTokenList(tokens), 0o644, done)
+  for (const copy of copies) copy.followTokens(name, tokens, fileDigest(Buffer.from(formatTokenList(filed))))
 }

@@ -4,11 +4,11 @@ import { join } from 'node:path'
 import { init } from '../../init/init-verb.ts'
 import { ANSWERS, addServer, dir, erase, quietly } from '../../testing/planned-fleet.ts'
 import { parseSettings } from '../edits/edits.ts'
-import { digestOf } from '../file-content.ts'
+import { fileDigest } from '../file-content.ts'
 import { readFolder } from '../read-folder.ts'
 import { derive } from './derive.ts'
 import { withFolderTokens } from './folder-tokens.ts'
-import { formatTokenList, NO_TOKENS, readTokenList, withoutToken } from './token-list.ts'
+import { formatTokenList, NO_TOKEN_LIST, readTokenList, withoutToken } from './token-list.ts'
 
 const CI = { name: 'ci', role: 'operate', sha256: 'c'.repeat(64) }
 const FILES = ['shared/tokens.yaml', 'ns1/windrose/tokens.yaml', 'ns2/windrose/tokens.yaml']
@@ -70,11 +70,11 @@ test('a revocation by name also ends another token of that name', () => {
 })
 
 test('a zone whose key is missing gets no other one', () => {
-  const keyOf = (tag) => `shared/Kgslb.example.+015+${tag}.private`
-  put(keyOf(1), 'old')
+  const keyFilePath = (tag) => `shared/Kgslb.example.+015+${tag}.private`
+  put(keyFilePath(1), 'old')
   run()
-  erase(join(dir, keyOf(1)))
-  put(keyOf(2), 'new')
+  erase(join(dir, keyFilePath(1)))
+  put(keyFilePath(2), 'new')
   expect(run()).toMatchObject({ written: [], errors: [expect.stringContaining('is missing')] })
 })
 
@@ -141,13 +141,13 @@ test('a folder without shared/ gets its tokens back, and loses only the copies o
   erase(join(dir, 'shared'))
   addCi(join(dir, FILES[2]))
   const zone = 'windrose/gslb.example.zone'
-  const agreed = { [zone]: digestOf(Buffer.from(read(`ns1/${zone}`))) }
+  const agreed = { [zone]: fileDigest(Buffer.from(read(`ns1/${zone}`))) }
   for (const name of ['ns1', 'ns2']) put(`${name}/sync.json`, JSON.stringify({ agreed }))
   appendFileSync(join(dir, 'gslb/gslb.example.zone'), 'applied TXT "1"\n')
   appendFileSync(join(dir, 'ns2', zone), 'own TXT "1"\n')
   expect(() => withFolderTokens(dir, addCi)).toThrow("the servers' folders disagree on the token ci")
   expect(names()).toEqual(['', 'admin', 'admin,ci'])
-  expect(run({ found: NO_TOKENS })).toMatchObject({
+  expect(run({ found: NO_TOKEN_LIST })).toMatchObject({
     errors: [],
     differences: [expect.stringContaining('ns2 keeps its own')],
   })

@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { formatFirst } from '@windrose/text'
 import { ASIDE_FOLDER, CA_FILE, KEY_FILE, RECEIVERS_FILE } from '../layout.ts'
 import { modelIn, ownFilesOf } from '../new-folder.ts'
-import type { Fleet } from '../read-folder.ts'
+import type { FleetFolder } from '../read-folder.ts'
 import { REMOVED_FILE } from '../removed-keys.ts'
 import { listNamedFiles, type Receiver, readReceivers } from './derive-receivers.ts'
 import { deriveTokens, tokenNameIn } from './derive-tokens.ts'
@@ -32,7 +32,7 @@ interface Options {
  * Brings the copies in each server's folder up to date with shared/ and gslb/, so that the folder is complete for `setup` and for
  * containers. A copy that was edited stays. Throws a CommandFailure.
  */
-export function derive({ dir, servers }: Pick<Fleet, 'dir' | 'servers'>, options: Options = {}): Derivation {
+export function derive({ dir, servers }: Pick<FleetFolder, 'dir' | 'servers'>, options: Options = {}): Derivation {
   const done: Derivation = { written: [], differences: [], notes: [], errors: [] }
   const shared = listShared(dir)
   const settings = listSettings(dir)

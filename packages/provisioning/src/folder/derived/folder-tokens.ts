@@ -7,7 +7,7 @@ import { openFolder } from '../open-folder.ts'
 import { readFolder } from '../read-folder.ts'
 import { derive } from './derive.ts'
 import { tokenNameIn } from './derive-tokens.ts'
-import { ServerFolder, write } from './server-folder.ts'
+import { ServerFolder, writeDerivedFile } from './server-folder.ts'
 import { formatTokenList, listMissing, readTokenList, withoutToken } from './token-list.ts'
 
 /**
@@ -31,11 +31,12 @@ export function withFolderTokens(dir: string, work: (file: string) => void): voi
   // A server's folder may have another token of a revoked name.
   const revoked = listMissing(readTokenList(file), before)
   const done = { written: [], differences: [], notes: [], errors: [] }
-  for (const { name, tokenPath, tokens } of fleet.servers.map((one) => new ServerFolder(dir, one.name, done))) {
+  for (const { name, tokenPath, tokens } of fleet.servers.map((server) => new ServerFolder(dir, server.name, done))) {
     const other = tokens.tokens.some(
-      (one) => revoked.includes(one.name) && !before.tokens.some(({ sha256 }) => sha256 === one.sha256),
+      (token) => revoked.includes(token.name) && !before.tokens.some(({ sha256 }) => sha256 === token.sha256),
     )
-    if (other) write(dir, `${name}/${tokenPath}`, formatTokenList(revoked.reduce(withoutToken, tokens)), 0o644, done)
+    if (other)
+      writeDerivedFile(dir, `${name}/${tokenPath}`, formatTokenList(revoked.reduce(withoutToken, tokens)), 0o644, done)
   }
   derive(fleet)
 }

@@ -1,23 +1,23 @@
 import { existsSync, mkdirSync, readFileSync, renameSync, statSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { octetsOfText } from '@windrose/config'
-import { reasonOf, replaceFileSync } from '@windrose/system'
+import { describeFileError, replaceFileSync } from '@windrose/system'
 import { CommandFailure } from '@windrose/terminal'
 import { formatFirst, formatList } from '@windrose/text'
 import { parseSettings, readToEdit, takesRevisions } from '../edits/edits.ts'
-import { digestOf } from '../file-content.ts'
-import { ASIDE_FOLDER, OWN_FILE, pathOf, RECEIVERS_FILE } from '../layout.ts'
+import { fileDigest } from '../file-content.ts'
+import { ASIDE_FOLDER, OWN_FILE, pathBelowEtc, RECEIVERS_FILE } from '../layout.ts'
 import { readProgress, writeProgress } from '../machine-progress.ts'
 import { followReceivers, idOfReceiver, listReceiverIds, type Receiver } from './derive-receivers.ts'
-import { copyPathOf, isSetting, type Source, sharedFolderIn } from './sources.ts'
+import { copyPathOf, isSetting, type SharedFile, sharedFolderIn } from './sources.ts'
 import {
-  describeLoss,
+  describeLostTokens,
   followTokens,
   formatTokenList,
   isUpToDate,
   listMissing,
   listUnequal,
-  NO_TOKENS,
+  NO_TOKEN_LIST,
   readTokenList,
   type TokenList,
 } from './token-list.ts'
@@ -49,8 +49,8 @@ export class ServerFolder {
     const settings = parseSettings(join(dir, name, OWN_FILE))
     const { agreed, derived, earlier, receivers } = readProgress(join(dir, name))
     this.name = name
-    this.tokenPath = pathOf(settings.control?.tokens)
-    this.tokens = this.tokenPath === undefined ? NO_TOKENS : readTokenList(join(dir, name, this.tokenPath))
+    this.tokenPath = pathBelowEtc(settings.control?.tokens)
+    this.tokens = this.tokenPath === undefined ? NO_TOKEN_LIST : readTokenList(join(dir, name, this.tokenPath))
     this.takesRevisions = takesRevisions(settings)
     this.#dir = dir
     this.#done = done
@@ -87,10 +87,10 @@ export class ServerFolder {
       this.#digestOf(copy) !== undefined &&
       this.hasEditedTokens(sourceName) &&
       sourceDigest === this.#derived[sourceName]
-    if (gained.length > 0 && isDeleted) this.#done.errors.push(describeLoss(copy, gained))
+    if (gained.length > 0 && isDeleted) this.#done.errors.push(describeLostTokens(copy, gained))
     else if (gained.length > 0 && this.#digestOf(copy) !== undefined)
       this.#done.notes.push(`${copy} gets the token ${formatFirst(gained, 10)} from ${sourceName}`)
-    if (!isUpToDate(this.tokens, wanted)) write(this.#dir, copy, formatTokenList(wanted), 0o644, this.#done)
+    if (!isUpToDate(this.tokens, wanted)) writeDerivedFile(this.#dir, copy, formatTokenList(wanted), 0o644, this.#done)
     const own = listUnequal(wanted, source)
     if (own.length === 0) this.#derived[sourceName] = this.#digestOf(copy) ?? ''
     else
@@ -107,7 +107,11 @@ export class ServerFolder {
     const has = listReceiverIds(file, text)
     // The URL of a receiver may be a secret.
     if (text !== before)
-      this.#replace(copy, octetsOfText(text), shared.some((one) => 'url' in one) ? 0o600 : statSync(file).mode & 0o777)
+      this.#replace(
+        copy,
+        octetsOfText(text),
+        shared.some((receiver) => 'url' in receiver) ? 0o600 : statSync(file).mode & 0o777,
+      )
     this.#receivers = shared.map(idOfReceiver)
     const lacking = this.#receivers.flatMap((id, i) => (has.includes(id) ? [] : `${i + 1}`))
     if (lacking.length > 0)
@@ -116,7 +120,7 @@ export class ServerFolder {
       )
   }
 
-  followFiles(sources: readonly Source[]): void {
+  followFiles(sources: readonly SharedFile[]): void {
     const edited = sources.filter((source) => !this.#follow(source))
     if (edited.length === 0) return
     const copies = edited.map(({ path }) => `${this.name}/${path}`)
@@ -128,11 +132,11 @@ export class ServerFolder {
   }
 
   /** False if the copy was edited. */
-  #follow({ name, path, isExecutable }: Source): boolean {
+  #follow({ name, path, isExecutable }: SharedFile): boolean {
     const copy = `${this.name}/${path}`
     const content = readFileSync(join(this.#dir, name))
     const present = this.#digestOf(copy)
-    const digest = digestOf(content)
+    const digest = fileDigest(content)
     const isOwn = ![undefined, digest, this.#derived[name]].includes(present)
     // A copy of gslb/ that came from the machine, as with `fleet recover`, may be that of its first day. It holds no edit to send.
     const isFetched = isSetting(name) && this.#derived[name] === undefined && present === this.#agreed[path]
@@ -169,12 +173,12 @@ export class ServerFolder {
   #replace(copy: string, content: string | Uint8Array, mode: number): void {
     const before = this.#digestOf(copy)
     if (before !== undefined && Object.keys(this.#agreed).length === 0) this.#earlier.push(before)
-    write(this.#dir, copy, content, mode, this.#done)
+    writeDerivedFile(this.#dir, copy, content, mode, this.#done)
   }
 
   #digestOf(name: string): string | undefined {
     const file = join(this.#dir, name)
-    return existsSync(file) ? digestOf(readFileSync(file)) : undefined
+    return existsSync(file) ? fileDigest(readFileSync(file)) : undefined
   }
 }
 
@@ -182,12 +186,18 @@ export class ServerFolder {
 const EARLIER_MAX = 1000
 
 /** Writes a derived file, and records that in `done`. */
-export function write(dir: string, name: string, content: string | Uint8Array, mode: number, done: Derivation): void {
+export function writeDerivedFile(
+  dir: string,
+  name: string,
+  content: string | Uint8Array,
+  mode: number,
+  done: Derivation,
+): void {
   try {
     mkdirSync(dirname(join(dir, name)), { recursive: true })
     replaceFileSync(join(dir, name), content, { mode })
     done.written.push(name)
   } catch (error) {
-    throw new CommandFailure(`cannot write ${join(dir, name)}: ${reasonOf(error)}`)
+    throw new CommandFailure(`cannot write ${join(dir, name)}: ${describeFileError(error)}`)
   }
 }

@@ -3,11 +3,11 @@ import { join, relative } from 'node:path'
 import { outlineFile } from '@windrose/config'
 import { CommandFailure } from '@windrose/terminal'
 import { FLEET_FOLDER, RECEIVERS_FILE, SHARED_FOLDER, TOKENS_FILE } from '../layout.ts'
-import { listFiles } from '../machine-folder.ts'
+import { listFolderFiles } from '../machine-folder.ts'
 import { FLEET_FILE } from '../revision/pulled-header.ts'
 
 /** A file that stands once in the folder. Each server's folder has a copy. */
-export interface Source {
+export interface SharedFile {
   /** In the folder, such as `shared/notify.url`. */
   readonly name: string
   /** Of the copy, below /etc. */
@@ -34,16 +34,16 @@ export function isSetting(name: string): boolean {
 }
 
 /** The shared files, without the tokens and the receivers, which are merged. Throws a CommandFailure. */
-export function listShared(dir: string): Source[] {
+export function listShared(dir: string): SharedFile[] {
   const top = sharedFolderIn(dir)
   const merged = [TOKENS_FILE, RECEIVERS_FILE].map((name) => `${top}/${name}`)
-  return (existsSync(join(dir, top)) ? listFiles(dir, top) : []).flatMap(({ path: name, isExecutable }) =>
+  return (existsSync(join(dir, top)) ? listFolderFiles(dir, top) : []).flatMap(({ path: name, isExecutable }) =>
     merged.includes(name) ? [] : { name, path: copyPathOf(dir, name), isExecutable },
   )
 }
 
 /** The files that `apply` would take. Undefined if they are missing, or half edited. */
-export function listSettings(dir: string): Source[] | undefined {
+export function listSettings(dir: string): SharedFile[] | undefined {
   const files = outlineFile(join(dir, FLEET_FOLDER, FLEET_FILE))?.listFiles()
   return files?.flatMap((file) => {
     const name = relative(dir, file).replaceAll('\\', '/')
@@ -52,7 +52,7 @@ export function listSettings(dir: string): Source[] | undefined {
 }
 
 /** Throws a CommandFailure if a shared file would take the place of another one. `taken` are paths below /etc. */
-export function refuseClash(shared: readonly Source[], taken: readonly string[]): void {
+export function refuseClash(shared: readonly SharedFile[], taken: readonly string[]): void {
   const clash = shared.find(({ path }) => taken.includes(path))
   if (clash !== undefined)
     throw new CommandFailure(

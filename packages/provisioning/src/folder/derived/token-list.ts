@@ -12,10 +12,10 @@ export interface TokenList {
 }
 
 /** The list of a missing or empty tokens file. */
-export const NO_TOKENS: TokenList = { tokens: [], revoked: [] }
+export const NO_TOKEN_LIST: TokenList = { tokens: [], revoked: [] }
 
 /** The id of a token. It is shorter than the hash, so that nothing takes it for a token that is still in the file. */
-export function idOf(sha256: string): string {
+export function tokenIdOf(sha256: string): string {
   return sha256.slice(0, 16)
 }
 
@@ -27,13 +27,13 @@ export function parseTokenList(file: string, text: string): TokenList {
   const tokens = readTokens(text)
   if ('problem' in tokens) throw new CommandFailure(`${file}: ${tokens.problem}`)
   // Somebody has put such a token back on purpose.
-  const present = new Set(tokens.map(({ sha256 }) => idOf(sha256)))
+  const present = new Set(tokens.map(({ sha256 }) => tokenIdOf(sha256)))
   return { tokens, revoked: [...text.matchAll(REVOKED)].flatMap(([, id]) => (present.has(id!) ? [] : id!)) }
 }
 
 /** Reads a tokens file; a missing one has no tokens. Throws a CommandFailure. */
 export function readTokenList(file: string): TokenList {
-  return existsSync(file) ? parseTokenList(file, readTextFile(file)) : NO_TOKENS
+  return existsSync(file) ? parseTokenList(file, readTextFile(file)) : NO_TOKEN_LIST
 }
 
 /** Formats a tokens file, with its revocations in comments. */
@@ -44,18 +44,18 @@ export function formatTokenList({ tokens, revoked }: TokenList): string {
 
 /** Revokes the token with this name. */
 export function withoutToken(list: TokenList, name: string): TokenList {
-  const ids = list.tokens.flatMap((token) => (token.name === name ? idOf(token.sha256) : []))
-  return mergeTokens([{ ...list, revoked: [...list.revoked, ...ids] }])
+  const ids = list.tokens.flatMap((token) => (token.name === name ? tokenIdOf(token.sha256) : []))
+  return mergeTokenLists([{ ...list, revoked: [...list.revoked, ...ids] }])
 }
 
 /** The tokens of all lists that none has revoked. Of two with the same hash or name, that of the earlier list stays. */
-export function mergeTokens(lists: readonly TokenList[]): TokenList {
+export function mergeTokenLists(lists: readonly TokenList[]): TokenList {
   const revoked = new Set(lists.flatMap((list) => list.revoked))
   const tokens = [] as KeptToken[]
   const names = new Set<string>()
   const hashes = new Set<string>()
   for (const token of lists.flatMap((list) => list.tokens)) {
-    if (revoked.has(idOf(token.sha256)) || names.has(token.name) || hashes.has(token.sha256)) continue
+    if (revoked.has(tokenIdOf(token.sha256)) || names.has(token.name) || hashes.has(token.sha256)) continue
     tokens.push(token)
     names.add(token.name)
     hashes.add(token.sha256)
@@ -74,7 +74,7 @@ export function followTokens(copy: TokenList, source: TokenList, isEdited: boole
     const newer = byHash.get(token.sha256)
     return newer !== undefined && (newer.name === token.name || !names.has(newer.name)) ? newer : token
   }
-  return mergeTokens([isEdited ? copy : { ...copy, tokens: copy.tokens.map(follow) }, source])
+  return mergeTokenLists([isEdited ? copy : { ...copy, tokens: copy.tokens.map(follow) }, source])
 }
 
 /** The names of the tokens that `list` has, and `other` lacks or has with other rights. */
@@ -96,7 +96,7 @@ export function listMissing(list: TokenList, other: TokenList): string[] {
 }
 
 /** The warning that a file had lost tokens which still work. */
-export function describeLoss(file: string, names: readonly string[]): string {
+export function describeLostTokens(file: string, names: readonly string[]): string {
   return `${file} had lost the token ${formatFirst(names, 10)}, which still works, and has it again. To end a token, run "windrose keys revoke NAME"`
 }
 

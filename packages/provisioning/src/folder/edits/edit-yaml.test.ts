@@ -41,7 +41,7 @@ test('an edited text has the edited value, in every style of YAML', async () => 
       style,
       fc.constantFrom('\n', '\r\n'),
       (list, n, options, end) => {
-        const map = Object.fromEntries(list.map((one, i) => [`k${i}`, one]))
+        const map = Object.fromEntries(list.map((value, i) => [`k${i}`, value]))
         const whole = { top: { list, map }, last: 1 }
         const i = n % list.length
         const text = stringify(whole, { ...options, aliasDuplicateObjects: false }).replaceAll('\n', end)

@@ -89,12 +89,12 @@ function splice(text: string, start: number, end: number, inserted: string): str
 }
 
 /** Formats texts as a list of YAML on one line. */
-export function list(values: readonly string[]): string {
-  return `[${values.map(scalar).join(', ')}]`
+export function yamlList(values: readonly string[]): string {
+  return `[${values.map(yamlScalar).join(', ')}]`
 }
 
 /** Quotes what YAML would not read as this text: `::1`, `null`, and Norway's `NO` for readers of YAML 1.1. */
-export function scalar(value: string | number): string {
+export function yamlScalar(value: string | number): string {
   if (typeof value === 'number') return String(value)
   const isPlain = /^(?:[a-z/][\w ./-]*\w|\/|\d+(?:\.\d+){3}(?::\d+)?)$/i.test(value)
   return isPlain && !/^(?:null|true|false|yes|no|on|off)$/i.test(value) ? value : JSON.stringify(value)

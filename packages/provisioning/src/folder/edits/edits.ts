@@ -1,11 +1,11 @@
 import { existsSync, readFileSync, statSync } from 'node:fs'
 import { octetsOfText, readDocument } from '@windrose/config'
-import { decodeKeepingOctets, reasonOf, replaceFileSync } from '@windrose/system'
+import { decodeKeepingOctets, describeFileError, replaceFileSync } from '@windrose/system'
 import { CommandFailure, readTextFile } from '@windrose/terminal'
 import { findUnreadable, formatUnreadable, lineComments } from '@windrose/text'
 
 /** Changes to several files. Nothing is written before all have been worked out, so a file that cannot be read changes no other. */
-export class Edits {
+export class FileEdits {
   readonly #texts = new Map<string, { readonly text: string; readonly secretLike?: string }>()
 
   get files(): readonly string[] {
@@ -41,7 +41,7 @@ export class Edits {
         const like = secretLike === undefined ? undefined : { ...statSync(secretLike), mode: 0o600 }
         replaceFileSync(file, octetsOfText(text), like)
       } catch (error) {
-        throw new CommandFailure(`cannot write ${file}: ${reasonOf(error)}`)
+        throw new CommandFailure(`cannot write ${file}: ${describeFileError(error)}`)
       }
     }
   }
@@ -55,7 +55,7 @@ export function readToEdit(file: string): string {
     if (found !== undefined) throw new Error(formatUnreadable(found))
     return text
   } catch (error) {
-    throw new CommandFailure(`cannot read ${file}: ${reasonOf(error)}`)
+    throw new CommandFailure(`cannot read ${file}: ${describeFileError(error)}`)
   }
 }
 
@@ -101,7 +101,7 @@ export function parseSettings(file: string, text: string = readTextFile(file)): 
 }
 
 /** The URLs of the stores in a server's settings. */
-export function storesOf({ health }: WrittenSettings): readonly string[] {
+export function storeUrlsOf({ health }: WrittenSettings): readonly string[] {
   return (Array.isArray(health?.stores) ? health.stores : []).map((store) => store?.url ?? store)
 }
 

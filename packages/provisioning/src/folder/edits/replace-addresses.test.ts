@@ -1,5 +1,5 @@
 import fc from 'fast-check'
-import { combine, replaceAddresses } from './replace-addresses.ts'
+import { combineAddressChanges, replaceAddresses } from './replace-addresses.ts'
 
 const MOVED = { '192.0.2.5': '198.51.100.200', '2001:db8::5': '2001:db8:1::6' }
 
@@ -42,7 +42,7 @@ test('two moves in turn change a text as their combination does, which changes n
     fc.property(text, move, move, (before, first, second) => {
       const [[from, to]] = Object.entries(first)
       fc.pre(!(from in second) && (to in second || !Object.values(second).includes(from)))
-      const both = combine(first, second)
+      const both = combineAddressChanges(first, second)
       const after = replaceAddresses(before, both)
       expect(after).toBe(replaceAddresses(replaceAddresses(before, first), second))
       expect(replaceAddresses(after, both)).toBe(after)

@@ -26,7 +26,7 @@ export function replaceAddresses(text: string, addresses: NewAddresses): string 
     if (replaced === joined) return strings
     return replaced
       .match(/.{1,255}/g)!
-      .map((one) => `"${one}"`)
+      .map((address) => `"${address}"`)
       .join(' ')
   }
   return text
@@ -40,7 +40,7 @@ const ADDRESS =
 const SPF = /(?<=\bTXT[\s(]{1,100})("v=spf1 [^"\\\n]*"(?:\s*"[^"\\\n]*")*)/i
 
 /** The one change that has the effect of `first`, and then of `second`. */
-export function combine(first: NewAddresses, second: NewAddresses): NewAddresses {
+export function combineAddressChanges(first: NewAddresses, second: NewAddresses): NewAddresses {
   const pairs = Object.entries(first).map(([from, to]) => [from, second[to] ?? to] as const)
   return Object.fromEntries([...pairs, ...Object.entries(second)].filter(([from, to]) => from !== to))
 }

@@ -4,19 +4,21 @@ import {
   layOutRevision,
   type RevisionFiles,
   readRevisionFiles,
-  readTexts,
+  readRevisionTexts,
 } from '@windrose/config'
 import { CommandFailure, foreignLines } from '@windrose/terminal'
 
 /** Turns a revision from the API into the files of a pulled folder. */
 export function layOut(body: ConfigBody): LaidOutRevision {
-  return layOutRevision(orInvalid(readRevisionFiles(textsOf(body))))
+  return layOutRevision(orInvalid(readRevisionFiles(revisionTexts(body))))
 }
 
 /** The paths are written to, so they are checked. */
-export function textsOf({ files = {} }: ConfigBody): RevisionFiles {
+export function revisionTexts({ files = {} }: ConfigBody): RevisionFiles {
   return orInvalid(
-    readTexts(Object.fromEntries(Object.entries(files).map(([name, text]) => [name, foreignLines(text).join('\n')]))),
+    readRevisionTexts(
+      Object.fromEntries(Object.entries(files).map(([name, text]) => [name, foreignLines(text).join('\n')])),
+    ),
   )
 }
 

@@ -2,51 +2,54 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { octetsOfText, textOfOctets } from '@windrose/config'
 import { readSocketAddress } from '@windrose/ip'
-import { type AddressChange, addressesFor, WITH_ADDRESSES } from '../../folder/address-change.ts'
+import { type AddressChange, replacementsFor, WITH_ADDRESSES } from '../../folder/address-change.ts'
 import { readCertificates } from '../../folder/authorities.ts'
-import { list, replaceValue } from '../../folder/edits/edit-yaml.ts'
+import { replaceValue, yamlList } from '../../folder/edits/edit-yaml.ts'
 import { parseSettings } from '../../folder/edits/edits.ts'
 import { replaceAddresses } from '../../folder/edits/replace-addresses.ts'
 import { certificatePaths, OWN_FILE } from '../../folder/layout.ts'
 import { withPort } from '../../folder/read-answers.ts'
 import { certifiedNames, isServer } from '../../folder/read-folder.ts'
-import { type CarriedFile, type Files, textIn } from '../../remote/transfer.ts'
+import { type CarriedFile, type CarriedFiles, textIn } from '../../remote/transfer.ts'
 import type { SeenMachine } from '../survey.ts'
 
 /** The files of a machine that change with these addresses. It edits the machine's own texts, so what was edited there stays. */
 export function listMovedFiles(
   machine: SeenMachine,
   changes: readonly AddressChange[],
-  files: Files = machine.sight.files,
-): Files {
-  const addresses = addressesFor(changes, machine.member)
+  files: CarriedFiles = machine.state.files,
+): CarriedFiles {
+  const addresses = replacementsFor(changes, machine.member)
   const moved = new Map<string, CarriedFile>()
-  for (const path of WITH_ADDRESSES.filter((one) => files.has(one))) {
+  for (const path of WITH_ADDRESSES.filter((candidate) => files.has(candidate))) {
     const before = textOfOctets(files.get(path)!.content)
     const replaced = replaceAddresses(before, addresses)
     const after = path === OWN_FILE ? keepListening(machine, before, replaced) : replaced
     if (after !== before) moved.set(path, { content: octetsOfText(after) })
   }
   if (!changes.some(({ member }) => member === machine.member)) return moved
-  const wanted = (machine.member.addresses ?? []).flatMap((one) => [one.address, one.private ?? one.address])
+  const wanted = (machine.member.addresses ?? []).flatMap((listener) => [
+    listener.address,
+    listener.private ?? listener.address,
+  ])
   for (const use of ['store', 'api'] as const) {
-    const paths = certificatePaths(machine.sight.settings, use)
+    const paths = certificatePaths(machine.state.settings, use)
     if (paths.length === 0) continue
     const [own] = readCertificates(`/etc/${paths[0]} on ${machine.name}`, textIn(files, paths[0]!))
     const [filed] = readCertificates(join(machine.folder, paths[0]!))
     if (own === undefined || filed === undefined) continue
-    const [has, gets] = [own, filed].map((one) => certifiedNames(one).addresses)
-    if (wanted.some((one) => gets!.includes(one) && !has!.includes(one)))
+    const [has, gets] = [own, filed].map((certificate) => certifiedNames(certificate).addresses)
+    if (wanted.some((address) => gets!.includes(address) && !has!.includes(address)))
       for (const path of paths) moved.set(path, { content: readFileSync(join(machine.folder, path)) })
   }
   return moved
 }
 
 /** The former addresses on which a server goes on answering, as `ADDRESS:PORT`. Resolvers may remember them for days. */
-export function listKept({ former, sight }: SeenMachine): string[] {
-  return [sight.settings.listen ?? []].flat().flatMap((text) => {
+export function listKept({ former, state }: SeenMachine): string[] {
+  return [state.settings.listen ?? []].flat().flatMap((text) => {
     const read = readSocketAddress(String(text))
-    const isKept = !('problem' in read) && read.address in former && sight.addresses.includes(read.address)
+    const isKept = !('problem' in read) && read.address in former && state.addresses.includes(read.address)
     return isKept ? withPort(read.address, read.port) : []
   })
 }
@@ -55,10 +58,10 @@ export function listKept({ former, sight }: SeenMachine): string[] {
 export function keepListening(machine: SeenMachine, before: string, replaced: string): string {
   if (!isServer(machine.member) || Object.keys(machine.former).length === 0) return replaced
   const listOf = (text: string): string[] => [parseSettings(`/etc/${OWN_FILE}`, text).listen ?? []].flat().map(String)
-  const present = listOf(replaced).filter((one) => replaceAddresses(one, machine.former) === one)
+  const present = listOf(replaced).filter((address) => replaceAddresses(address, machine.former) === address)
   const wanted = [...new Set([...present, ...listKept(machine)])]
   if (present.length === 0 || wanted.join() === listOf(replaced).join()) return replaced
-  const withWanted = (text: string): string => replaceValue(text, ['listen'], list(wanted))
+  const withWanted = (text: string): string => replaceValue(text, ['listen'], yamlList(wanted))
   return withWanted(replaced) === withWanted(before) && wanted.join() === listOf(before).join()
     ? before
     : withWanted(replaced)

@@ -1,6 +1,6 @@
 import { join } from 'node:path'
 import { type AddressChange, WITH_ADDRESSES } from '../../folder/address-change.ts'
-import { Edits } from '../../folder/edits/edits.ts'
+import { FileEdits } from '../../folder/edits/edits.ts'
 import { OWN_FILE } from '../../folder/layout.ts'
 import { writeProgress } from '../../folder/machine-progress.ts'
 import { digestsOf, fetchFiles } from '../../remote/transfer.ts'
@@ -11,14 +11,14 @@ import { keepListening, listMovedFiles } from './list-moved-files.ts'
 
 /** Gives a machine the files with the new addresses, and restarts what reads them. Rejects with a CommandFailure. */
 export async function moveFiles(machine: SeenMachine, changes: readonly AddressChange[]): Promise<void> {
-  const { member, folder, sight } = machine
+  const { member, folder, state } = machine
   // An earlier step may have told the machine of another member.
   const files = listMovedFiles(
     machine,
     changes,
-    new Map([...sight.files, ...(await fetchFiles(sight.shell, WITH_ADDRESSES))]),
+    new Map([...state.files, ...(await fetchFiles(state.shell, WITH_ADDRESSES))]),
   )
-  const edits = new Edits()
+  const edits = new FileEdits()
   edits.change(join(folder, OWN_FILE), (text) => keepListening(machine, text, text))
   const { agreed, unclear } = compareFiles(machine)
   // A file that was edited on the machine must not look like one that the folder may replace.

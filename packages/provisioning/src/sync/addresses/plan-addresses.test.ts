@@ -18,10 +18,10 @@ const DEAF = { ...STATUS, ready: false, waitingFor: ['DNS: this machine has none
 const MOVED = { ns1: { addresses: [NEW], status: DEAF } }
 const read = (path) => readFileSync(join(dir, path), 'utf8')
 const move = (machine, ...address) => quietly(moveMachine, { machine, address })
-const filesFor = async (name, sights) => {
-  const { serving, readdressing } = await plan({ sights })
+const filesFor = async (name, states) => {
+  const { serving, readdressing } = await plan({ states })
   return listMovedFiles(
-    serving.find((one) => one.name === name),
+    serving.find((machine) => machine.name === name),
     readdressing.changes,
   )
 }
@@ -34,7 +34,7 @@ async function initWith(servers) {
 
 test('a moved server answers before the others restart, and an upgrade waits for the next look', async () => {
   await move('ns1', NEW)
-  const { tasks, steps, errors } = await plan({ sights: MOVED, offer: OFFER })
+  const { tasks, steps, errors } = await plan({ states: MOVED, offer: OFFER })
   expect([tasks, errors]).toEqual([
     ['move ns1', 'reach ns1', 'move ns2,agent-sin', 'await ns1', 'publish addresses ns2'],
     '',
@@ -47,20 +47,20 @@ test('a moved server answers before the others restart, and an upgrade waits for
 test('a move ends when no machine and no zone has the former address', async () => {
   await move('ns1', NEW)
   copy(dir, etc)
-  ;(await plan({ sights: { ns1: { addresses: [NEW] }, 'agent-sin': null } })).remember()
+  ;(await plan({ states: { ns1: { addresses: [NEW] }, 'agent-sin': null } })).remember()
   expect(readProgress(join(dir, 'ns1')).moving).toBeDefined()
-  ;(await plan({ sights: { ns1: { addresses: [NEW] } } })).remember()
-  expect(await plan({ sights: { ns1: { addresses: [NEW] } } })).toMatchObject({ steps: [], errors: '', notes: '' })
+  ;(await plan({ states: { ns1: { addresses: [NEW] } } })).remember()
+  expect(await plan({ states: { ns1: { addresses: [NEW] } } })).toMatchObject({ steps: [], errors: '', notes: '' })
 })
 
 test.each([
   ['ns1 does not have 192.0.2.55 yet', {}],
   ['ns1 is left out', { ns1: null }],
   ['ns1 is not restarted yet', { ns1: { addresses: [OLD, NEW] }, ns2: null }],
-])('nobody learns the new address while "%s"', async (text, sights) => {
+])('nobody learns the new address while "%s"', async (text, states) => {
   ;(await plan()).remember()
   await move('ns1', NEW)
-  expect(await plan({ sights })).toMatchObject({ tasks: [], errors: expect.stringContaining(text) })
+  expect(await plan({ states })).toMatchObject({ tasks: [], errors: expect.stringContaining(text) })
 })
 
 test('what was edited on a machine stays, and a server goes on listening on a former address that it still has', async () => {
@@ -128,14 +128,14 @@ test('a private address is not replaced in the files of all machines', async () 
 test('a server behind NAT gets its new address although the other server is off', async () => {
   await initWith(`fra=${OLD}/10.0.0.5,iad=198.51.100.53`)
   await move('ns1', NEW)
-  const { tasks, errors } = await plan({ sights: { ns1: { addresses: ['10.0.0.5'] }, ns2: null } })
+  const { tasks, errors } = await plan({ states: { ns1: { addresses: ['10.0.0.5'] }, ns2: null } })
   expect([tasks[0], errors]).toEqual(['move ns1', expect.not.stringContaining('not restarted')])
 })
 
 test('a server is not restarted while the vantages cannot reach the other one', async () => {
   await move('ns1', NEW)
   const status = { ...STATUS, problems: [{ kind: 'name_server_unreachable', subject: '198.51.100.53' }] }
-  expect((await plan({ sights: { ns1: { addresses: [OLD, NEW], status } } })).errors).toContain(
+  expect((await plan({ states: { ns1: { addresses: [OLD, NEW], status } } })).errors).toContain(
     'ns1 is not restarted yet',
   )
 })
@@ -143,16 +143,16 @@ test('a server is not restarted while the vantages cannot reach the other one', 
 test('a record that gets the former address after the move stays, although a machine has not followed yet', async () => {
   await move('ns1', NEW)
   copy(dir, etc)
-  const sights = { ns1: { addresses: [NEW] }, 'agent-sin': null }
-  ;(await plan({ sights })).remember()
+  const states = { ns1: { addresses: [NEW] }, 'agent-sin': null }
+  ;(await plan({ states })).remember()
   appendFileSync(join(etc, 'gslb/gslb.example.zone'), `old IN A ${OLD}\n`)
-  expect((await plan({ sights })).tasks).toEqual([])
+  expect((await plan({ states })).tasks).toEqual([])
 })
 
 test('an empty machine at the new address draws a note about the former one', async () => {
   await move('ns1', NEW)
   erase(join(etc, 'ns1'))
-  expect((await plan({ sights: { ns1: { addresses: [NEW] } } })).notes).toContain('If the former machine still runs')
+  expect((await plan({ states: { ns1: { addresses: [NEW] } } })).notes).toContain('If the former machine still runs')
 })
 
 test('a move to an address that the zone already has must be spelt out, and must be the only one', async () => {

@@ -2,19 +2,19 @@ import { existsSync } from 'node:fs'
 import { dirname, join, relative } from 'node:path'
 import { CommandFailure, ExitCode } from '@windrose/terminal'
 import { copyPathOf, sharedFolderIn } from '../../folder/derived/sources.ts'
-import { sourceOf } from '../../folder/machine-folder.ts'
+import { folderFileOf } from '../../folder/machine-folder.ts'
 import { isServer } from '../../folder/read-folder.ts'
-import type { Machine } from '../survey.ts'
+import type { FleetMachine } from '../survey.ts'
 
 /** How the user settles differences. Each names files or folders of the fleet's folder. */
-export interface Choices {
+export interface FileChoices {
   readonly send?: readonly string[]
   readonly fetch?: readonly string[]
   readonly remove?: readonly string[]
 }
 
 /** The same with paths that are relative to `dir`, as the messages have them. Throws a CommandFailure. */
-export function readChoices(dir: string, { send = [], fetch = [], remove = [] }: Choices): Required<Choices> {
+export function readChoices(dir: string, { send = [], fetch = [], remove = [] }: FileChoices): Required<FileChoices> {
   const read = (names: readonly string[]): string[] =>
     names.map((given) => {
       const name = given.replaceAll('\\', '/').replace(/^\.\/|\/+$/g, '')
@@ -29,18 +29,18 @@ export function readChoices(dir: string, { send = [], fetch = [], remove = [] }:
 
 /** Whether a name is one of the chosen paths, or lies below one. */
 export function isAmongChosen(chosen: readonly string[] | undefined, name: string): boolean {
-  return chosen?.some((one) => name === one || name.startsWith(`${one}/`)) ?? false
+  return chosen?.some((path) => name === path || name.startsWith(`${path}/`)) ?? false
 }
 
 /** The names of a file of a machine: in its own folder, and that of its original. Only shared/ can get a file that no folder has. */
-export function namesOfFile({ name, member, folder, derived }: Machine, path: string): readonly string[] {
+export function namesOfFile({ name, member, folder, derived }: FleetMachine, path: string): readonly string[] {
   const dir = dirname(folder)
   const isUnknown = isServer(member) && path.startsWith('windrose/') && !existsSync(join(folder, path))
-  const source = Object.keys(derived).find((one) => copyPathOf(dir, one) === path)
-  return [sourceOf(name, path), source ?? (isUnknown ? path.replace('windrose', sharedFolderIn(dir)) : [])].flat()
+  const source = Object.keys(derived).find((name) => copyPathOf(dir, name) === path)
+  return [folderFileOf(name, path), source ?? (isUnknown ? path.replace('windrose', sharedFolderIn(dir)) : [])].flat()
 }
 
 /** Whether the user has chosen this file of a machine, by any of its names. */
-export function isChosen(chosen: readonly string[] | undefined, machine: Machine, path: string): boolean {
+export function isChosen(chosen: readonly string[] | undefined, machine: FleetMachine, path: string): boolean {
   return namesOfFile(machine, path).some((name) => isAmongChosen(chosen, name))
 }

@@ -1,25 +1,25 @@
 import { existsSync, mkdirSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import { reasonOf, replaceFileSync } from '@windrose/system'
+import { describeFileError, replaceFileSync } from '@windrose/system'
 import { CommandFailure, ExitCode, printNote } from '@windrose/terminal'
 import { isSetting, sharedFolderIn } from '../../folder/derived/sources.ts'
-import { formatTokenList, mergeTokens, parseTokenList, readTokenList } from '../../folder/derived/token-list.ts'
-import { digestOf } from '../../folder/file-content.ts'
-import { pathOf, TOKENS_FILE } from '../../folder/layout.ts'
+import { formatTokenList, mergeTokenLists, parseTokenList, readTokenList } from '../../folder/derived/token-list.ts'
+import { fileDigest } from '../../folder/file-content.ts'
+import { pathBelowEtc, TOKENS_FILE } from '../../folder/layout.ts'
 import { readProgress, writeProgress } from '../../folder/machine-progress.ts'
 import { isServer } from '../../folder/read-folder.ts'
 import { fetchPlain, textIn } from '../../remote/transfer.ts'
-import { isSetUp, type SeenMachine, type Survey } from '../survey.ts'
-import { type Choices, isAmongChosen, isChosen, namesOfFile } from './choices.ts'
+import { type FleetSurvey, isSetUp, type SeenMachine } from '../survey.ts'
+import { type FileChoices, isAmongChosen, isChosen, namesOfFile } from './choices.ts'
 import { compareFiles, sourceOfCopy } from './compare-files.ts'
 
 /** Throws a CommandFailure if a choice names no file, as after a slip of the pen. */
-export function refuseUnknown({ fleet, members }: Survey, { send, fetch, remove }: Required<Choices>): void {
+export function refuseUnknown({ fleet, members }: FleetSurvey, { send, fetch, remove }: Required<FileChoices>): void {
   const installed = members
     .filter(isSetUp)
-    .flatMap((machine) => [...machine.sight.hashes.keys()].flatMap((path) => namesOfFile(machine, path)))
+    .flatMap((machine) => [...machine.state.hashes.keys()].flatMap((path) => namesOfFile(machine, path)))
   const isFiled = (name: string): boolean => existsSync(join(fleet.dir, name))
-  const isInstalled = (name: string): boolean => installed.some((one) => isAmongChosen([name], one))
+  const isInstalled = (name: string): boolean => installed.some((path) => isAmongChosen([name], path))
   const refuse = (option: string, name: string | undefined, why: string): void => {
     if (name !== undefined)
       throw new CommandFailure(`${option} ${name}: ${why}; no machine has changed`, ExitCode.usage)
@@ -46,7 +46,7 @@ export function refuseUnknown({ fleet, members }: Survey, { send, fetch, remove 
  * Copies the chosen files of the machines into the folder. One goes to shared/ if it is from there, if the choice says so, or if all
  * servers have it. Rejects with a CommandFailure.
  */
-export async function fetchChosen({ fleet: { dir }, members }: Survey, chosen: readonly string[]): Promise<void> {
+export async function fetchChosen({ fleet: { dir }, members }: FleetSurvey, chosen: readonly string[]): Promise<void> {
   const seen = members.filter(isSetUp)
   const servers = members.filter(({ member }) => isServer(member))
   const written = new Set<string>()
@@ -56,28 +56,28 @@ export async function fetchChosen({ fleet: { dir }, members }: Survey, chosen: r
       mkdirSync(dirname(join(dir, name)), { recursive: true })
       replaceFileSync(join(dir, name), content, { mode: isExecutable ? 0o700 : 0o600 })
     } catch (error) {
-      throw new CommandFailure(`cannot write ${join(dir, name)}: ${reasonOf(error)}`)
+      throw new CommandFailure(`cannot write ${join(dir, name)}: ${describeFileError(error)}`)
     }
     written.add(name)
     printNote(`wrote ${name}`)
   }
   for (const machine of seen) {
-    const { folder, sight } = machine
+    const { folder, state } = machine
     const { unclear, extra } = compareFiles(machine)
     const paths = [...unclear, ...extra].filter((path) => isChosen(chosen, machine, path))
     const agreed = { ...readProgress(folder).agreed }
-    for (const [path, { content, isExecutable }] of paths.length === 0 ? [] : await fetchPlain(sight.shell, paths)) {
+    for (const [path, { content, isExecutable }] of paths.length === 0 ? [] : await fetchPlain(state.shell, paths)) {
       const [own, shared] = namesOfFile(machine, path)
       const source = sourceOfCopy(machine, path)
       const isOnAll =
-        servers.length > 1 && servers.every((one) => one.sight?.hashes.get(path) === sight.hashes.get(path))
+        servers.length > 1 && servers.every((server) => server.state?.hashes.get(path) === state.hashes.get(path))
       const isShared =
         source === undefined
           ? extra.includes(path) && (isOnAll || isAmongChosen(chosen, shared ?? ''))
           : !isSetting(source)
       if (isShared && shared !== undefined) write(shared, content, isExecutable)
       write(own!, content, isExecutable)
-      agreed[path] = digestOf(content)
+      agreed[path] = fileDigest(content)
     }
     writeProgress(folder, { agreed })
     fetchTokens(dir, machine, chosen, write)
@@ -90,9 +90,9 @@ function fetchTokens(
   chosen: readonly string[],
   write: (name: string, text: string) => void,
 ): void {
-  const path = pathOf(machine.sight.settings.control?.tokens)
+  const path = pathBelowEtc(machine.state.settings.control?.tokens)
   if (path === undefined || !isChosen(chosen, machine, path)) return
-  const installed = parseTokenList(`/etc/${path} on ${machine.name}`, textIn(machine.sight.files, path))
+  const installed = parseTokenList(`/etc/${path} on ${machine.name}`, textIn(machine.state.files, path))
   for (const name of [`${sharedFolderIn(dir)}/${TOKENS_FILE}`, `${machine.name}/${path}`])
-    write(name, formatTokenList(mergeTokens([installed, readTokenList(join(dir, name))])))
+    write(name, formatTokenList(mergeTokenLists([installed, readTokenList(join(dir, name))])))
 }

@@ -6,9 +6,9 @@ import { fromInside, storeUrl } from '../../folder/addresses.ts'
 import { changeOptions } from '../../folder/changes/change-machine.ts'
 import { isZoneKey } from '../../folder/derived/sources.ts'
 import { formatTokenList } from '../../folder/derived/token-list.ts'
-import { parseSettings, storesOf, takesRevisions } from '../../folder/edits/edits.ts'
-import { digestOf } from '../../folder/file-content.ts'
-import { CA_FILE, KEY_FILE, OWN_FILE, pathOf } from '../../folder/layout.ts'
+import { parseSettings, storeUrlsOf, takesRevisions } from '../../folder/edits/edits.ts'
+import { fileDigest } from '../../folder/file-content.ts'
+import { CA_FILE, KEY_FILE, OWN_FILE, pathBelowEtc } from '../../folder/layout.ts'
 import { AGENT_PATH, isLitter, readMachineFolder } from '../../folder/machine-folder.ts'
 import { adaptOwnFile, modelIn, ownFilesOf } from '../../folder/new-folder.ts'
 import { type FolderServer, isServer } from '../../folder/read-folder.ts'
@@ -17,14 +17,14 @@ import { FLEET_FILE, withPulledHeader } from '../../folder/revision/pulled-heade
 import { STORE_FILE } from '../../folder/store-files.ts'
 import {
   type CarriedFile,
-  type Files,
+  type CarriedFiles,
   fetchFiles,
   fetchInstalled,
   fileOf,
   loadFiles,
   textIn,
 } from '../../remote/transfer.ts'
-import type { Plan } from '../plan.ts'
+import type { SyncPlan } from '../plan.ts'
 import { fetchRevision } from '../revision.ts'
 import type { SeenMachine } from '../survey.ts'
 import { compareFiles } from './compare-files.ts'
@@ -34,11 +34,11 @@ import { tokensFor } from './plan-tokens.ts'
 const OF_FLEET = [KEY_FILE, CA_FILE, REMOVED_FILE]
 
 /** What a new machine gets in place of its folder's `files`: tokens, keys, settings and Redis users as the running fleet has them. */
-export async function fetchShared(machine: SeenMachine, files: Files, plan: Plan): Promise<Files> {
+export async function fetchShared(machine: SeenMachine, files: CarriedFiles, plan: SyncPlan): Promise<CarriedFiles> {
   const { member } = machine
   const { model } = plan
   if (model === undefined) return new Map()
-  const { shell } = model.sight
+  const { shell } = model.state
   const server = model.member as FolderServer
   // An edit that the model is about to get must reach the new machine too.
   const due = compareFiles(model).edited.filter((path) =>
@@ -66,8 +66,8 @@ export async function fetchShared(machine: SeenMachine, files: Files, plan: Plan
   )
 
   if (!isServer(member)) {
-    const filed = storesOf(parseSettings(join(model.folder, OWN_FILE)))
-    const newer = storesOf(settings).filter(
+    const filed = storeUrlsOf(parseSettings(join(model.folder, OWN_FILE)))
+    const newer = storeUrlsOf(settings).filter(
       (url) => !filed.includes(url) && url !== storeUrl(fromInside(server)) && STORE_OF_INIT.test(url),
     )
     return shared.set(
@@ -75,13 +75,15 @@ export async function fetchShared(machine: SeenMachine, files: Files, plan: Plan
       fileOf(newer.reduce((text, url) => changeOptions(text, url, true), textIn(files, AGENT_PATH))),
     )
   }
-  const tokens = pathOf(settings.control?.tokens)
+  const tokens = pathBelowEtc(settings.control?.tokens)
   if (tokens !== undefined) shared.set(tokens, fileOf(formatTokenList(tokensFor(machine, plan.foundTokens))))
-  const [filed, present] = [modelIn(model.folder, server), living].map((one) => adaptOwnFile(one, member, false).text)
+  const [filed, present] = [modelIn(model.folder, server), living].map(
+    (source) => adaptOwnFile(source, member, false).text,
+  )
   shared.set(OWN_FILE, fileOf(repeatEdits(textIn(files, OWN_FILE), filed!, present!)))
-  const withStore = [model, ...plan.serving].find((one) => one.member.store !== undefined)
+  const withStore = [model, ...plan.serving].find((serving) => serving.member.store !== undefined)
   if (member.store === undefined || withStore === undefined) return shared
-  const users = textIn(await fetchFiles(withStore.sight.shell, [STORE_FILE]), STORE_FILE).match(USERS) ?? []
+  const users = textIn(await fetchFiles(withStore.state.shell, [STORE_FILE]), STORE_FILE).match(USERS) ?? []
   return shared.set(
     STORE_FILE,
     fileOf(`${[textIn(files, STORE_FILE).replaceAll(USERS, '').trimEnd(), ...users].join('\n')}\n`),
@@ -89,7 +91,7 @@ export async function fetchShared(machine: SeenMachine, files: Files, plan: Plan
 }
 
 /** The model's own copy of the fleet settings may be that of its first day. Empty if that copy is in force. */
-async function fetchInForce({ sight: { shell, settings } }: SeenMachine): Promise<Files> {
+async function fetchInForce({ state: { shell, settings } }: SeenMachine): Promise<CarriedFiles> {
   if (settings.include !== FLEET_FILE || !takesRevisions(settings)) return new Map()
   const { body, texts } = await fetchRevision(shell)
   const contentOf = (name: string, text: string): Uint8Array =>
@@ -109,16 +111,16 @@ function isOnlyHere(
   machine: SeenMachine,
   path: string,
   file: CarriedFile | undefined,
-  { members, leavers }: Plan,
+  { members, leavers }: SyncPlan,
 ): boolean {
   if (file === undefined) return false
-  const copies = [...members, ...leavers].filter((one) => one !== machine).map(({ folder }) => join(folder, path))
-  return !copies.some((copy) => existsSync(copy) && digestOf(readFileSync(copy)) === digestOf(file.content))
+  const copies = [...members, ...leavers].filter((other) => other !== machine).map(({ folder }) => join(folder, path))
+  return !copies.some((copy) => existsSync(copy) && fileDigest(readFileSync(copy)) === fileDigest(file.content))
 }
 
 /** Repeats in a YAML text what was changed from `before` to `after`, except where that text has a value of its own. */
 export function repeatEdits(text: string, before: string, after: string): string {
-  const [ours, base, theirs] = [text, before, after].map((one) => parseSettings(OWN_FILE, one))
+  const [ours, base, theirs] = [text, before, after].map((yaml) => parseSettings(OWN_FILE, yaml))
   if (isDeepStrictEqual(base, theirs)) return text
   if (isDeepStrictEqual(base, ours)) return after
   const { yaml } = readDocument(OWN_FILE, text).document!

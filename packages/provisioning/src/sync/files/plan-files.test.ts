@@ -26,7 +26,7 @@ async function look(options = {}) {
   const planned = await plan(options)
   const changes = planned.steps.flatMap(({ task }) => {
     const { member, paths, added, removed } = task?.update ?? {}
-    return member ? [member.name, ...(paths ?? added), ...removed.map((one) => `-${one}`)].join(' ') : []
+    return member ? [member.name, ...(paths ?? added), ...removed.map((path) => `-${path}`)].join(' ') : []
   })
   return { ...planned, changes }
 }
@@ -88,7 +88,7 @@ test('the litter of editors and desktops is no difference', async () => {
   for (const path of ['ns1/redis/.DS_Store', 'shared/.tokens.yaml.swp', 'shared/a.key~', 'ns2/windrose/Thumbs.db'])
     put(dir, path)
   const hashes = new Map([['windrose/windrose.yaml.bak', 'a']])
-  expect(await look({ sights: { ns2: { hashes } } })).toMatchObject({ changes: [], notes: '' })
+  expect(await look({ states: { ns2: { hashes } } })).toMatchObject({ changes: [], notes: '' })
 })
 
 test('a script that gets its execute bit is installed again', async () => {
@@ -143,7 +143,7 @@ test.each([
 test('a token that a server has revoked does not come back from the folder', async () => {
   editTokens(dir, 'shared/tokens.yaml', adding(CI))
   const tokenMemory = { revocations: { [CI.sha256]: 'id' } }
-  expect((await look({ sights: { ns2: { tokenMemory } } })).changes).toEqual([])
+  expect((await look({ states: { ns2: { tokenMemory } } })).changes).toEqual([])
 })
 
 test('a server keeps the rights that it has given a token, until that is settled', async () => {

@@ -1,26 +1,26 @@
 import { join, posix } from 'node:path'
-import { listLocalThings, MAIN_FILE, outlineFile, textOfOctets } from '@windrose/config'
+import { listMachineResources, MAIN_FILE, outlineFile, textOfOctets } from '@windrose/config'
 import { formatFirst } from '@windrose/text'
 import { isOfSameZone, isZoneKey } from '../../folder/derived/sources.ts'
 import { KEY_FILE, OWN_FILE } from '../../folder/layout.ts'
 import { AGENT_PATH } from '../../folder/machine-folder.ts'
 import { STORE_FILE } from '../../folder/store-files.ts'
-import { quote } from '../../remote/ssh-session.ts'
-import type { Update } from '../../steps/work.ts'
-import type { Findings } from '../findings.ts'
+import { quoteForShell } from '../../remote/ssh-session.ts'
+import type { FileUpdate } from '../../steps/pending-work.ts'
+import type { SyncFindings } from '../findings.ts'
 import type { MemberPlan } from '../plan-members.ts'
 import { type AuthorityChange, renewedPaths } from '../renewal.ts'
 import type { SeenMachine } from '../survey.ts'
-import { type Choices, isChosen, namesOfFile } from './choices.ts'
+import { type FileChoices, isChosen, namesOfFile } from './choices.ts'
 import { compareFiles } from './compare-files.ts'
 
-interface Context extends Choices {
-  readonly findings: Findings
+interface Context extends FileChoices {
+  readonly findings: SyncFindings
   readonly authority: AuthorityChange | undefined
 }
 
 /** Finds the files that a machine gets and loses, and names all other differences. */
-export function planFiles(machine: SeenMachine, plan: MemberPlan, context: Context): Omit<Update, 'member'> {
+export function planFileUpdate(machine: SeenMachine, plan: MemberPlan, context: Context): Omit<FileUpdate, 'member'> {
   const { findings, authority, send, remove } = context
   const { edited, settings, unclear, extra } = compareFiles(machine)
   const renewed = authority === undefined ? [] : renewedPaths(machine)
@@ -63,34 +63,34 @@ const WITH_MEMBERS = [OWN_FILE, STORE_FILE, AGENT_PATH, KEY_FILE]
  * `apply` takes a key, a database or a command only if the server's own copy of the fleet settings names it. And a server
  * does not start if that copy names a file that is deleted.
  */
-function needsSettings({ folder, sight }: SeenMachine, isDeleting: boolean): boolean {
-  const installed = [...sight.files].flatMap(([path, { content }]) =>
+function needsSettings({ folder, state }: SeenMachine, isDeleting: boolean): boolean {
+  const installed = [...state.files].flatMap(([path, { content }]) =>
     /^windrose\/.*\.ya?ml$/.test(path) ? [[posix.relative('windrose', path), textOfOctets(content)] as const] : [],
   )
   const files = Object.fromEntries(installed)
-  const named = files[MAIN_FILE] === undefined ? [] : listLocalThings({ files })
+  const named = files[MAIN_FILE] === undefined ? [] : listMachineResources({ files })
   const wanted = outlineFile(join(folder, OWN_FILE))?.localThings ?? named
-  return wanted.some((one) => !named.includes(one)) || (isDeleting && named.some((one) => !wanted.includes(one)))
+  return wanted.some((path) => !named.includes(path)) || (isDeleting && named.some((path) => !wanted.includes(path)))
 }
 
 function nameDifferences(
   machine: SeenMachine,
   unclear: readonly string[],
   extra: readonly string[],
-  findings: Findings,
+  findings: SyncFindings,
 ): void {
-  const { name, sight } = machine
+  const { name, state } = machine
   const tell = (paths: readonly string[], what: string, advice: (file: string) => string): void => {
     const files = paths.map((path) => namesOfFile(machine, path)[0]!)
     const list = formatFirst(
       paths.map((path) => `/etc/${path}`),
       LISTED_MAX,
     )
-    const words = files.slice(0, NAMED_MAX).map((file) => (/^[\w./+-]+$/.test(file) ? file : quote(file)))
+    const words = files.slice(0, NAMED_MAX).map((file) => (/^[\w./+-]+$/.test(file) ? file : quoteForShell(file)))
     const named = `${words.join(' ')}${files.length > NAMED_MAX ? ' and so on' : ''}`
     if (files.length > 0) findings.differ(files.length, `${name} ${what.replace('%', () => list)}. ${advice(named)}`)
   }
-  const isThere = (path: string): boolean => sight.hashes.has(path) || sight.files.has(path)
+  const isThere = (path: string): boolean => state.hashes.has(path) || state.files.has(path)
   const ordinary = unclear.filter((path) => path !== KEY_FILE)
   tell(
     ordinary.filter(isThere),

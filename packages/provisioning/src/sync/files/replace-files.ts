@@ -2,9 +2,9 @@ import { INSTALLED } from '../../folder/layout.ts'
 import { AGENT_PATH, Unit } from '../../folder/machine-folder.ts'
 import { type FolderMember, isServer } from '../../folder/read-folder.ts'
 import { SETUP_FOLDER } from '../../folder/setup-record.ts'
-import { RESTART_MARK, unitsOf } from '../../remote/look.ts'
-import { quote } from '../../remote/ssh-session.ts'
-import { changeWith, type Files } from '../../remote/transfer.ts'
+import { RESTART_MARK, unitsOf } from '../../remote/inspect-machine.ts'
+import { quoteForShell } from '../../remote/ssh-session.ts'
+import { type CarriedFiles, changeWith } from '../../remote/transfer.ts'
 import type { SeenMachine } from '../survey.ts'
 
 /** The command that restarts the store of a machine. */
@@ -34,13 +34,13 @@ interface Replacement {
 
 /** Installs files with the owners that `setup` gives, and keeps copies of the former ones. If a command fails, these come back. */
 export async function replaceFiles(
-  { sight }: SeenMachine,
-  files: Files,
+  { state }: SeenMachine,
+  files: CarriedFiles,
   { guard = '', removed = [], commands = [] }: Replacement = {},
 ): Promise<void> {
   const activate = ['true', ...commands].join(' && ')
   const script = `${guard}
-cd /etc; set -- ${files.keys().map(quote).toArray().join(' ')}
+cd /etc; set -- ${files.keys().map(quoteForShell).toArray().join(' ')}
 old=$(mktemp -d ${INSTALLED}/${SETUP_FOLDER}/replaced-$(date -u +%FT%H%M%S).XXX)
 for path; do
   user=\${path%%/*} mode=$(stat -c %a "$dir/$path")
@@ -49,10 +49,10 @@ for path; do
   install -DT -o $user -g $user -m $mode "$dir/$path" "$path.incoming"
 done
 for path; do mv -T "$path.incoming" "$path"; done
-for path in ${removed.map(quote).join(' ')}; do cp -a --parents "$path" "$old"; rm "$path"; set -- "$@" "$path"; done
+for path in ${removed.map(quoteForShell).join(' ')}; do cp -a --parents "$path" "$old"; rm "$path"; set -- "$@" "$path"; done
 if ${activate}; then exit; fi
 for path; do if [ -e "$old/$path" ]; then mv -T "$old/$path" "$path"; else rm "$path"; fi; done
 { ${activate}; } > /dev/null 2>&1 || true
 echo "the machine has its former files again"; exit 1`
-  await changeWith(sight.shell, files, script)
+  await changeWith(state.shell, files, script)
 }

@@ -3,9 +3,9 @@ import { hashOctets } from '../../folder/file-content.ts'
 import { OWN_FILE } from '../../folder/layout.ts'
 import { readMachineFolder } from '../../folder/machine-folder.ts'
 import { readProgress, writeProgress } from '../../folder/machine-progress.ts'
-import { quote } from '../../remote/ssh-session.ts'
-import { type Files, fileOf, loadFiles } from '../../remote/transfer.ts'
-import type { TokenUpdate, Update } from '../../steps/work.ts'
+import { quoteForShell } from '../../remote/ssh-session.ts'
+import { type CarriedFiles, fileOf, loadFiles } from '../../remote/transfer.ts'
+import type { FileUpdate, TokenUpdate } from '../../steps/pending-work.ts'
 import type { SeenMachine } from '../survey.ts'
 import { noteSending, sourceOfCopy } from './compare-files.ts'
 import { RESTART_STORE, replaceFiles, restartCommand, startCommand } from './replace-files.ts'
@@ -16,19 +16,19 @@ import { RESTART_STORE, replaceFiles, restartCommand, startCommand } from './rep
  */
 export async function updateFiles(
   machine: SeenMachine,
-  { paths, removed }: Update,
+  { paths, removed }: FileUpdate,
   allowsBrokenChain: boolean,
 ): Promise<void> {
-  const { member, folder, sight } = machine
-  const isRunning = sight.status !== undefined
+  const { member, folder, state } = machine
+  const isRunning = state.status !== undefined
   const settings = isRunning ? paths.filter((path) => isSetting(sourceOfCopy(machine, path) ?? '')) : []
   const others = paths.filter((path) => !settings.includes(path))
   const reload = `windrose reload${allowsBrokenChain ? ' --allow-broken-chain' : ''}`
-  const load = (some: readonly string[]): Files => {
+  const load = (some: readonly string[]): CarriedFiles => {
     const files = readMachineFolder(folder).files.filter(({ path }) => some.includes(path))
     // A checkout on Windows has lost the execute bit.
     return loadFiles(
-      files.map((one) => (sight.files.get(one.path)?.isExecutable ? { ...one, isExecutable: true } : one)),
+      files.map((file) => (state.files.get(file.path)?.isExecutable ? { ...file, isExecutable: true } : file)),
     )
   }
   noteSending(machine, load(paths))
@@ -57,7 +57,7 @@ const CHECK = `windrose check /etc/${OWN_FILE}`
 
 /** A server notices new tokens by itself. It would revoke one that was made since the look, so such a file stays. */
 export function updateTokens(machine: SeenMachine, { path, text }: TokenUpdate): Promise<void> {
-  const seen = hashOctets(machine.sight.files.get(path)?.content ?? new Uint8Array())
-  const guard = `[ "$(cat ${quote(`/etc/${path}`)} 2> /dev/null | sha256sum)" = '${seen}  -' ] || { echo "its tokens have changed meanwhile"; exit 1; }`
+  const seen = hashOctets(machine.state.files.get(path)?.content ?? new Uint8Array())
+  const guard = `[ "$(cat ${quoteForShell(`/etc/${path}`)} 2> /dev/null | sha256sum)" = '${seen}  -' ] || { echo "its tokens have changed meanwhile"; exit 1; }`
   return replaceFiles(machine, new Map([[path, fileOf(text)]]), { guard })
 }

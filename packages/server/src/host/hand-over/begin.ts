@@ -7,13 +7,13 @@ import { StartRefused } from '@windrose/snapshot'
 import { loadLibc } from '@windrose/system'
 import { findSupervisor, inheritedSockets } from '../process/supervisor.ts'
 import { handOverPath } from './messages.ts'
-import { findPredecessor, type Predecessor } from './take-over.ts'
+import { findPredecessor, type PredecessorServer } from './take-over.ts'
 
 /** What a new process starts from. */
 interface Beginning {
   readonly held: HeldSockets
   /** The running server, which keeps answering until this one does. */
-  readonly predecessor: Predecessor | undefined
+  readonly predecessor: PredecessorServer | undefined
   /** How long addresses may still be in use, because systemd is closing sockets. */
   readonly patienceMs: number
 }
@@ -77,7 +77,7 @@ const CLOSING_MS = 5000
 const NEEDS_RESTART = 'needs a restart, such as "systemctl restart windrose"'
 
 /** Both processes listen during a takeover, which the kernel refuses for 0.0.0.0 beside another address with the same port. */
-function refuseOverlap(predecessor: Predecessor, held: HeldSockets, wanted: readonly SocketAddress[]): void {
+function refuseOverlap(predecessor: PredecessorServer, held: HeldSockets, wanted: readonly SocketAddress[]): void {
   for (const address of wanted) {
     const old = held.inTheWayOf(address)
     if (old === undefined) continue
@@ -88,7 +88,7 @@ function refuseOverlap(predecessor: Predecessor, held: HeldSockets, wanted: read
 
 /** A mistyped address must not replace one that works. */
 async function refuseLoss(
-  predecessor: Predecessor,
+  predecessor: PredecessorServer,
   held: HeldSockets,
   wanted: readonly SocketAddress[],
 ): Promise<void> {
@@ -102,7 +102,7 @@ async function refuseLoss(
   }
 }
 
-function refuse(predecessor: Predecessor, problem: string): never {
+function refuse(predecessor: PredecessorServer, problem: string): never {
   predecessor.refuse(problem)
   throw new StartRefused(`cannot take over from the running server: ${problem}`)
 }

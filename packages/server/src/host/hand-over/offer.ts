@@ -9,7 +9,7 @@ import { type Libc, putBehind, realClock, within } from '@windrose/system'
 import type { Logger } from 'pino'
 import { BUILD, COMMIT, VERSION } from '../../version.ts'
 import { type HandOverRequest, type HandOverState, handOverPath, readLines, type UpgradeOutcome } from './messages.ts'
-import { type StartedProgram, startProgram } from './start-program.ts'
+import { type StartedProgram, spawnProgram } from './start-program.ts'
 
 interface Offer {
   readonly libc: Libc
@@ -98,7 +98,7 @@ export async function offerHandOver(offer: Offer): Promise<() => Promise<void>> 
     upgrade = own
     let program: StartedProgram
     try {
-      program = startProgram(libc, [...command, ...offer.args])
+      program = spawnProgram(libc, [...command, ...offer.args])
     } catch (error) {
       fail(`the new version does not start: ${(error as Error).message}`)
       return

@@ -1,12 +1,12 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { loadLibc } from '@windrose/system'
-import { startProgram } from './start-program.ts'
+import { spawnProgram } from './start-program.ts'
 
 test('a started program has the environment of this process and its own session, and its end is told once it has ended', async () => {
   const libc = await loadLibc()
   if ('problem' in libc) throw new Error(libc.problem)
   const endOf = async (...command: readonly string[]): Promise<string> => {
-    const program = startProgram(libc, command)
+    const program = spawnProgram(libc, command)
     for (;;) {
       const end = program.end()
       if (end !== undefined) return end
@@ -18,5 +18,5 @@ test('a started program has the environment of this process and its own session,
   expect(await endOf('sh', '-c', 'kill -9 $$')).toBe('signal 9')
   // The session has the pid of its first process (setsid(2)).
   expect(await endOf('sh', '-c', 'read -r _ _ _ _ _ session _ < /proc/$$/stat; [ "$session" = $$ ]')).toBe('code 0')
-  expect(() => startProgram(libc, ['no-such-program'])).toThrow('no such file or directory')
+  expect(() => spawnProgram(libc, ['no-such-program'])).toThrow('no such file or directory')
 })

@@ -12,7 +12,7 @@ export interface StartedProgram {
  * Starts a program. Node's `spawn` forks, which copies the page tables of this process: meanwhile, and after it, the threads that
  * answer would wait for memory, 60 ms for each gigabyte. posix_spawn(3) copies nothing. Throws an error with the system's reason.
  */
-export function startProgram(libc: Libc, [program = '', ...args]: readonly string[]): StartedProgram {
+export function spawnProgram(libc: Libc, [program = '', ...args]: readonly string[]): StartedProgram {
   const actions = new Uint8Array(STRUCT_OCTETS)
   libc.posix_spawn_file_actions_init(actions)
   // Node.js has marked them to be closed.

@@ -20,7 +20,7 @@ import { BUILD } from '../../version.ts'
 import { type HandOverRequest, type HandOverState, handOverPath, readLines } from './messages.ts'
 
 /** The server that this process replaces. It keeps running until `end` is called, or if this process dies. */
-export interface Predecessor extends Build {
+export interface PredecessorServer extends Build {
   readonly pid: number
   /** Descriptors of all sockets that it listens on. */
   readonly fds: readonly number[]
@@ -33,7 +33,7 @@ export interface Predecessor extends Build {
 }
 
 /** Asks the server that uses a state directory for its sockets and state. Undefined if none runs. Throws a StartRefused. */
-export async function findPredecessor(libc: Libc, stateDir: string): Promise<Predecessor | undefined> {
+export async function findPredecessor(libc: Libc, stateDir: string): Promise<PredecessorServer | undefined> {
   const over = connect(libc, stateDir)
   if (over === undefined) return undefined
   sendWithSockets(libc, over, line({ ask: 'sockets', pid: process.pid, ...BUILD }), [])
@@ -55,7 +55,7 @@ export async function findPredecessor(libc: Libc, stateDir: string): Promise<Pre
   if ('problem' in first) throw new StartRefused(`cannot take over from the running server: ${first.problem}`)
   const refuse = (problem: string): void => void socket.write(line({ ask: 'refuse', problem }))
   const { format, pid, version, commit, state, xdp = [] } = first
-  if (format > stateFormatOf(STATE_FILE) || xdp.some((one) => one.format !== XDP_FORMAT)) {
+  if (format > stateFormatOf(STATE_FILE) || xdp.some((attachment) => attachment.format !== XDP_FORMAT)) {
     const problem = `cannot take over from windrose ${formatBuild(first)}: stop it, then start this version`
     refuse(problem)
     throw new StartRefused(problem)

@@ -1,10 +1,10 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Configuration } from '@windrose/config'
-import { isLoopback } from '@windrose/core'
+import { isLoopbackAddress } from '@windrose/core'
 import type { SocketAddress } from '@windrose/ip'
 import { StartRefused } from '@windrose/snapshot'
-import { reasonOf, replaceFileSync } from '@windrose/system'
+import { describeFileError, replaceFileSync } from '@windrose/system'
 
 type Control = Configuration['control']
 
@@ -21,7 +21,7 @@ export interface DashboardOption {
  */
 export async function addDashboard(control: Control, stateDir: string, option: DashboardOption): Promise<Control> {
   const listen = [...control.listen, option.address]
-  if (control.tls !== undefined || isLoopback(option.address.address)) return { ...control, listen }
+  if (control.tls !== undefined || isLoopbackAddress(option.address.address)) return { ...control, listen }
   const tls = { certFile: join(stateDir, 'dashboard.crt'), keyFile: join(stateDir, 'dashboard.key') }
   if (existsSync(tls.certFile) && existsSync(tls.keyFile)) return { ...control, listen, tls }
   const { cert, key } = await option.makeCertificate()
@@ -29,7 +29,7 @@ export async function addDashboard(control: Control, stateDir: string, option: D
     replaceFileSync(tls.keyFile, key, { mode: 0o600 })
     replaceFileSync(tls.certFile, cert, { mode: 0o644 })
   } catch (error) {
-    throw new StartRefused(`cannot write the certificate of --dashboard to ${stateDir}: ${reasonOf(error)}`)
+    throw new StartRefused(`cannot write the certificate of --dashboard to ${stateDir}: ${describeFileError(error)}`)
   }
   return { ...control, listen, tls }
 }

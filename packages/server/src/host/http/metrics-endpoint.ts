@@ -1,5 +1,5 @@
 import type { Monitored } from '@windrose/core'
-import { collect, createMonitoringServer } from '@windrose/core'
+import { collectMetrics, createMonitoringServer } from '@windrose/core'
 import type { SocketAddress } from '@windrose/ip'
 import { realClock } from '@windrose/system'
 import { watchLoopLag } from '../metrics/loop-lag.ts'
@@ -18,7 +18,7 @@ export async function openMetricsEndpoint(
   const server = createMonitoringServer(
     {
       readiness,
-      metrics: () => [...metrics(), ...collect(PROCESS_METRICS, parts)],
+      metrics: () => [...metrics(), ...collectMetrics(PROCESS_METRICS, parts)],
     },
     realClock,
   )

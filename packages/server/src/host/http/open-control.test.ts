@@ -4,13 +4,13 @@ import { HeldSockets } from '@windrose/answering'
 import { TestClock } from '../../../../system/src/testing/test-clock.ts'
 import { GRANTS } from '../../testing/control-api.ts'
 import { openFixture, type ServerFixture } from '../../testing/server.ts'
-import { type Control, createControl } from './open-control.ts'
+import { type ControlListeners, createControl } from './open-control.ts'
 
 const LOOPBACK = { address: '127.0.0.1', family: 4, port: 0 } as const
 
 let clock: TestClock
 let server: ServerFixture
-let control: Control
+let control: ControlListeners
 let file: string
 
 beforeEach(async () => {

@@ -4,7 +4,7 @@ import { join, resolve } from 'node:path'
 import { connectionShares, descriptorLimit, descriptorOf, type HeldSockets } from '@windrose/answering'
 import type { Configuration } from '@windrose/config'
 import type { Server } from '@windrose/core'
-import { createControlServer, createMonitoringServer, type GuardRules, isLoopback } from '@windrose/core'
+import { createControlServer, createMonitoringServer, type GuardRules, isLoopbackAddress } from '@windrose/core'
 import { StartRefused } from '@windrose/snapshot'
 import { type Cancel, type Disk, loadText, watchFiles } from '@windrose/system'
 import type { FastifyInstance } from 'fastify'
@@ -13,7 +13,7 @@ import { listenHttp } from './listen-http.ts'
 type Wanted = Configuration['control']
 
 /** The control API of a server, with the separate address for its metrics. */
-export interface Control {
+export interface ControlListeners {
   /** Opens all addresses and returns them as they are bound, the one for metrics last. Throws a ListenRefused if it cannot. */
   listen(held: HeldSockets): Promise<readonly string[]>
   /** Descriptors of its listening sockets. */
@@ -23,12 +23,16 @@ export interface Control {
 }
 
 /** Uses HTTP on loopback addresses, and HTTPS on others. Throws a StartRefused if the certificate is unusable. */
-export function createControl(server: Server, { listen, tls, metrics }: Wanted, grants: GuardRules['grants']): Control {
+export function createControl(
+  server: Server,
+  { listen, tls, metrics }: Wanted,
+  grants: GuardRules['grants'],
+): ControlListeners {
   const pair = tls && readPair(server.host.disk, tls)
   if (tls && pair) server.apiCertificate.set({ file: tls.certFile, text: pair.cert.toString() })
   const present = (): Wanted => server.served.current.compiled.configuration.control
   const apis = listen.map((place) => {
-    const isLocal = isLoopback(place.address)
+    const isLocal = isLoopbackAddress(place.address)
     const rules: GuardRules = {
       address: place.address,
       isLocal,
@@ -61,11 +65,11 @@ export function createControl(server: Server, { listen, tls, metrics }: Wanted, 
         },
       ]
     : apis
-  const secured = apis.filter(({ place }) => !isLoopback(place.address)).map(({ http }) => http)
+  const secured = apis.filter(({ place }) => !isLoopbackAddress(place.address)).map(({ http }) => http)
   const stopWatching = tls && followPair(server, tls, secured)
   let stopNoting: Cancel | undefined
   const noteAddresses = (bound: readonly string[]): void => {
-    const urls = bound.map((address, i) => `${isLoopback(listen[i]!.address) ? 'http' : 'https'}://${address}`)
+    const urls = bound.map((address, i) => `${isLoopbackAddress(listen[i]!.address) ? 'http' : 'https'}://${address}`)
     stopNoting?.()
     if (writeApiFile(server.stateDir, urls)) return
     stopNoting = server.host.clock.every(RETRY_MS, () => {

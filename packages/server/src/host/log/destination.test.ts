@@ -26,8 +26,8 @@ test('a full disk does not block logging, and the number of lost lines is logged
   destination.write('three\n')
   disk.room = Number.POSITIVE_INFINITY
   destination.write('four\n')
-  const [one, cut, loss, four] = disk.text.split('\n')
-  expect([one, cut, four]).toEqual(['one', 'tw', 'four'])
+  const [first, cut, loss, four] = disk.text.split('\n')
+  expect([first, cut, four]).toEqual(['one', 'tw', 'four'])
   expect(JSON.parse(loss!)).toMatchObject({ level: 'warn', lost: 2, msg: '2 log lines lost: ENOSPC' })
 })
 

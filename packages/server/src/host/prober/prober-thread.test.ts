@@ -2,7 +2,7 @@ import { type AddressInfo, createServer, type Server } from 'node:net'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import type { Prober } from '@windrose/agent'
-import { CHECK_DEFAULTS, type Check, listTargets, makeProbeTarget, type ProbeTarget } from '@windrose/health'
+import { CHECK_DEFAULTS, type Check, createTargetList, makeProbeTarget, type ProbeTarget } from '@windrose/health'
 import type { Logger } from 'pino'
 import { startProberThread } from './prober-thread.ts'
 
@@ -38,7 +38,7 @@ test('a prober in a thread notices when an origin starts and stops', async () =>
   const server: Server = createServer((socket) => socket.on('error', () => undefined).resume())
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve))
   const target = targetOf((server.address() as AddressInfo).port)
-  const list = listTargets([target.id])
+  const list = createTargetList([target.id])
   const prober = start(ENTRY)
   prober.setTargets([target], [])
   await until(() => prober.states(list)[0] === 1)
@@ -54,7 +54,7 @@ test('a prober in a thread looks at what another place doubts, and reports its o
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve))
   const { address, check } = targetOf((server.address() as AddressInfo).port)
   const target = makeProbeTarget(address, 'ipv4', { ...check, intervalMs: 86_400_000, fall: 3, downAfterMs: 100 })
-  const list = listTargets([target.id])
+  const list = createTargetList([target.id])
   const prober = start(ENTRY)
   prober.setTargets([target], [])
   await until(() => prober.states(list)[0] === 1)
@@ -78,7 +78,7 @@ test('a thread that dies is replaced, and that is logged', async () => {
   const prober = start(new URL(`data:text/javascript,${encodeURIComponent(lines)}`), logged)
   const target = targetOf(1)
   prober.setTargets([target], [])
-  const list = listTargets([target.id])
+  const list = createTargetList([target.id])
   await until(() => logged.length === 1)
   expect(prober.states(list)[0]).toBe(1)
   await until(() => prober.states(list)[0] === 2)
@@ -124,7 +124,7 @@ test('a thread that hangs is replaced, and its last results are dropped', async 
   const prober = start(new URL(`data:text/javascript,${encodeURIComponent(lines)}`), logged)
   const target = targetOf(1)
   prober.setTargets([target], [])
-  const list = listTargets([target.id])
+  const list = createTargetList([target.id])
   await until(() => prober.states(list)[0] === 1)
   jest.advanceTimersByTime(30_000)
   expect(prober.states(list)[0]).toBe(0)

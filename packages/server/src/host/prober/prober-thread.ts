@@ -9,7 +9,7 @@ import {
   type Turn,
 } from '@windrose/agent'
 import { descriptorLimit, descriptorsForProbes } from '@windrose/answering'
-import type { ProberOptions } from '@windrose/core'
+import type { HostProberOptions } from '@windrose/core'
 import {
   type CountedProbes,
   type EarlyScores,
@@ -22,7 +22,7 @@ import {
 import { keptFile } from '@windrose/system'
 import { type ProberMessage, type ProberOrder, type ProberThreadData, STATE_MS } from './prober-messages.ts'
 
-interface ProberThreadOptions extends ProberOptions {
+interface ProberThreadOptions extends HostProberOptions {
   /** The code of the thread. */
   readonly entry?: URL
 }

@@ -17,7 +17,7 @@ export function describeProcess(pid: number): string {
  * Whether the process with this description lives. It may have seen less of /proc than this one, or more: the service of systemd
  * sees no boot id, a shell does. So only what both know is compared.
  */
-export function isRunning(description: string): boolean {
+export function isProcessRunning(description: string): boolean {
   const pid = Number.parseInt(description, 10)
   try {
     process.kill(pid, 0)

@@ -6,14 +6,14 @@ import {
   type ReceiverFile,
   type ReceiverUrl,
   type ReceiverValue,
-  readAuthorities,
+  readBearerToken,
   readHeaderValue,
   readPassword,
+  readReceiverAuthorities,
   readRoutingKey,
-  readToken,
   readUrlFile,
 } from '@windrose/config'
-import { type Disk, isDiskHang, LastResult, loadText, reasonOf } from '@windrose/system'
+import { type Disk, describeFileError, isDiskHang, loadText, Memo } from '@windrose/system'
 
 /** What it takes to post to a receiver. */
 export interface ReceiverAccess {
@@ -35,7 +35,7 @@ export async function loadAccess(
   for (const [name, value] of Object.entries(headers))
     values.set(name, typeof value === 'string' ? value : await loadValue(disk, value, readHeaderValue))
   const user = auth?.user
-  const secret = auth && (await loadValue(disk, auth.secret, user === undefined ? readToken : readPassword))
+  const secret = auth && (await loadValue(disk, auth.secret, user === undefined ? readBearerToken : readPassword))
   if (user !== undefined) values.set('authorization', `Basic ${Buffer.from(`${user}:${secret}`).toString('base64')}`)
   else if (secret !== undefined) values.set('authorization', `Bearer ${secret}`)
   return {
@@ -43,7 +43,7 @@ export async function loadAccess(
     secret,
     url: url?.trim() ?? (await loadValue(disk, { file: urlFile!, text: loadedUrl }, readUrlFile)),
     routingKey: routingKey && (await loadValue(disk, routingKey, readRoutingKey)),
-    ca: ca && (await loadValue(disk, ca, (text) => AUTHORITIES.of(ca, [text], () => readAuthorities(text)))),
+    ca: ca && (await loadValue(disk, ca, (text) => AUTHORITIES.of(ca, [text], () => readReceiverAuthorities(text)))),
   }
 }
 
@@ -55,7 +55,7 @@ async function loadValue(
   const present = await loadText(disk, file).catch((error: unknown) => {
     // A notice must get out even if the disk hangs.
     if (text !== undefined && isDiskHang(error)) return text
-    throw new Error(`cannot read ${file}: ${reasonOf(error)}`)
+    throw new Error(`cannot read ${file}: ${describeFileError(error)}`)
   })
   const found = present.trim() === '' ? { problem: 'the file is empty' } : read(present)
   if ('problem' in found) throw new Error(`${file}: ${found.problem}`)
@@ -63,10 +63,10 @@ async function loadValue(
 }
 
 /** A bundle has over a hundred certificates, too many to parse at every check. */
-const AUTHORITIES = new LastResult<ReceiverValue>()
+const AUTHORITIES = new Memo<ReceiverValue>()
 
 /** The error of a receiver whose certificate does not lead to a trusted authority. */
-export class Untrusted extends Error {
+export class UntrustedCertificate extends Error {
   constructor(reason: string) {
     super(`${reason}: put the receiver's authority into "ca_file"`)
   }
@@ -83,7 +83,7 @@ export async function withAuthorities<Result>(
   try {
     return await attempt(ca)
   } catch (error) {
-    if (!(error instanceof Untrusted) || ca !== undefined) throw error
+    if (!(error instanceof UntrustedCertificate) || ca !== undefined) throw error
     return attempt(getCACertificates('system').join('\n'))
   }
 }
@@ -116,6 +116,6 @@ async function checkProgram(file: string, disk: Disk): Promise<string | undefine
     await access(file, constants.X_OK)
     return undefined
   } catch (error) {
-    return reasonOf(error)
+    return describeFileError(error)
   }
 }

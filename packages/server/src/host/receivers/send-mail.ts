@@ -6,7 +6,7 @@ import { MAIL_MS_MAX, type Mail, NoticeRefused } from '@windrose/core'
 import { isLoopback } from '@windrose/ip'
 import { allowDistantHosts, type Disk, describeConnectionError } from '@windrose/system'
 import { printableText } from '@windrose/text'
-import { loadAccess, Untrusted, withAuthorities } from './receiver-files.ts'
+import { loadAccess, UntrustedCertificate, withAuthorities } from './receiver-files.ts'
 
 interface MailOptions {
   readonly disk: Disk
@@ -82,7 +82,7 @@ async function openConnection(host: string, port: number, signal: AbortSignal, l
     return connection
   } catch (error) {
     const mayBeBlocked = isResolved && !signal.aborted && host !== 'localhost' && !isLoopback({ address: host })
-    const others = SUBMISSION_PORTS.filter((one) => one !== port).join(' or ')
+    const others = SUBMISSION_PORTS.filter((candidate) => candidate !== port).join(' or ')
     const hint = mayBeBlocked ? `. Many providers block mail ports: try smtp:// with port ${others}, or a webhook` : ''
     throw new Error(`cannot connect to port ${port}: ${describeConnectionError(error as Error)}${hint}`)
   }
@@ -121,7 +121,7 @@ function explain(
     )
   if (responseCode !== undefined)
     return new NoticeRefused(`SMTP reply ${responseCode} to ${command}`, show(response ?? ''))
-  if (UNTRUSTED.test(message)) return new Untrusted(show(message))
+  if (UNTRUSTED.test(message)) return new UntrustedCertificate(show(message))
   if (/wrong version number/.test(message)) return new Error('this port does not begin with TLS: use smtp://')
   return new Error(show(message) || code)
 }

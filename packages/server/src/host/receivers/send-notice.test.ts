@@ -6,7 +6,7 @@ import type { AddressInfo } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import tls from 'node:tls'
-import { nameOf } from '@windrose/monitoring/notices/receivers/receivers'
+import { receiverName } from '@windrose/monitoring/notices/receivers/receivers'
 import { createAuthority } from '../../../../agent/src/testing/certificates.ts'
 import { sendHeartbeat, sendNotice } from './send-notice.ts'
 
@@ -70,7 +70,7 @@ test.each([
   ['/proxy', ['/proxy']],
 ])('alerts for an Alertmanager at "%s" are posted to %j', async (path, paths) => {
   const time = await sendNotice({ kind: 'url', url: `${url()}${path}`, format: 'alertmanager' }, [])
-  expect(received.map((one) => one.path)).toEqual(paths)
+  expect(received.map((request) => request.path)).toEqual(paths)
   expect(time).toBeLessThanOrEqual(Date.now())
 })
 
@@ -228,7 +228,7 @@ describe.each([
 })
 
 test('a receiver keeps its name in the ledger when it gets headers', () => {
-  expect(nameOf(withSecrets())).toBe(nameOf({ kind: 'url', format: 'json', url: url() }))
+  expect(receiverName(withSecrets())).toBe(receiverName({ kind: 'url', format: 'json', url: url() }))
 })
 
 test.each(['OK (not found)', '{"ok":false,"msg":"Monitor not found or not active."}'])(

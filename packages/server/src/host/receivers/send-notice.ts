@@ -12,7 +12,7 @@ import {
   splitLogin,
 } from '@windrose/system'
 import { printableText } from '@windrose/text'
-import { loadAccess, type ReceiverAccess, Untrusted, withAuthorities } from './receiver-files.ts'
+import { loadAccess, type ReceiverAccess, UntrustedCertificate, withAuthorities } from './receiver-files.ts'
 import { sendMail } from './send-mail.ts'
 
 /**
@@ -104,7 +104,7 @@ async function requestOnce(url: URL, init: FetchOptions, ca: string | undefined)
   } catch (error) {
     if (init.signal?.aborted) throw new Error(`no response within ${TIMEOUT_MS / 1000} s`)
     const cause = ((error as Error).cause ?? error) as NodeJS.ErrnoException
-    throw new (UNTRUSTED.test(cause.code ?? '') ? Untrusted : Error)(describeConnectionError(cause))
+    throw new (UNTRUSTED.test(cause.code ?? '') ? UntrustedCertificate : Error)(describeConnectionError(cause))
   }
 }
 
@@ -125,9 +125,13 @@ function formatReply(reply: string, { url, routingKey = '', headers, secret = ''
   const words = [...`${pathname}${search}`.split(/[/?&=]/), ...values.flatMap((value) => value.split(/[\s=;,"]/))]
   const parts = words.filter(({ length }) => length >= SECRET_LENGTH_MIN)
   const hidden = [pathname, search, username, password, routingKey, secret, ...values, ...parts]
-    .flatMap((one) => (one.length > 1 ? [one, querystring.unescape(one), JSON.stringify(one).slice(1, -1)] : []))
+    .flatMap((secretText) =>
+      secretText.length > 1
+        ? [secretText, querystring.unescape(secretText), JSON.stringify(secretText).slice(1, -1)]
+        : [],
+    )
     .sort((a, b) => b.length - a.length)
-    .reduce((text, one) => text.replaceAll(one, '***'), reply)
+    .reduce((text, secretText) => text.replaceAll(secretText, '***'), reply)
   return printableText(hidden, 200)
 }
 

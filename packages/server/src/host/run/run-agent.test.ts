@@ -3,7 +3,7 @@ import { type AddressInfo, createServer } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
-import { CHECK_DEFAULTS, type Check, listTargets, makeProbeTarget, packStates } from '@windrose/health'
+import { CHECK_DEFAULTS, type Check, createTargetList, makeProbeTarget, packStates } from '@windrose/health'
 import { openRedis, PARTS, Replicator } from '@windrose/store'
 import { realMachine } from '@windrose/system'
 import { pino } from 'pino'
@@ -22,7 +22,7 @@ beforeAll(async () => {
   redis = await RedisServer.start()
 })
 afterEach(async () => {
-  await Promise.all([...running].map((one) => one.stop()))
+  await Promise.all([...running].map((agent) => agent.stop()))
   running.clear()
   lines.length = 0
 })
@@ -88,7 +88,7 @@ test('an agent reports its results to servers, and continues after a restart wit
     type: 'tcp',
     port,
   } as Check)
-  const { hash } = listTargets([target.id])
+  const { hash } = createTargetList([target.id])
   const agent = await start({ metrics: '127.0.0.1:0' })
   const [, endpoint] = /http:\S+:(\d+)/.exec(lines.map(({ msg }) => msg).join())!
   const get = (path: string) => fetch(`http://127.0.0.1:${endpoint}${path}`)

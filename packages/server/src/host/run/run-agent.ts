@@ -6,7 +6,7 @@ import { CertificateWatch, filesOfChecks, filesOfStores, followKeys } from '@win
 import { readServerAddress, readSocketAddress, SERVER_EXAMPLE, type SocketAddress } from '@windrose/ip'
 import { StartRefused } from '@windrose/snapshot'
 import { storeAccessProblem } from '@windrose/store'
-import { guardDisk, isName, nameProblem, readRedisUrl, realMachine, type StoreAccess } from '@windrose/system'
+import { guardDisk, isMemberName, nameProblem, readRedisUrl, realMachine, type StoreAccess } from '@windrose/system'
 import type { Logger } from 'pino'
 import { startAgent } from '../../agent/start-agent.ts'
 import { BUILD } from '../../version.ts'
@@ -50,7 +50,7 @@ export interface RunningAgent {
 export async function runAgent(options: AgentOptions): Promise<RunningAgent> {
   const { vantage, namespace, localDir, maxRunning } = options
   for (const word of [vantage, namespace, ...(options.name === undefined ? [] : [options.name])])
-    if (!isName(word)) throw new StartRefused(nameProblem(word))
+    if (!isMemberName(word)) throw new StartRefused(nameProblem(word))
   for (const access of options.stores) {
     const problem = await storeAccessProblem(realMachine.disk, access)
     if (problem !== undefined) throw new StartRefused(`--store: ${problem}`)

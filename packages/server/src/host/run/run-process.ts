@@ -8,9 +8,9 @@ import { loadLibc, standBeside } from '@windrose/system'
 import type { Logger } from 'pino'
 import { changedSince } from '../hand-over/changed-since.ts'
 import { offerHandOver } from '../hand-over/offer.ts'
-import type { Predecessor } from '../hand-over/take-over.ts'
+import type { PredecessorServer } from '../hand-over/take-over.ts'
 import type { DashboardOption } from '../http/add-dashboard.ts'
-import type { Control } from '../http/open-control.ts'
+import type { ControlListeners } from '../http/open-control.ts'
 import { findSupervisor } from '../process/supervisor.ts'
 import { keepOwnProgram } from '../state-dir/own-program.ts'
 import { passLock, takePassedLock } from '../state-dir/state-lock.ts'
@@ -54,10 +54,10 @@ export interface RunningServer {
 
 /** What the process has claimed or inherited at its start. */
 interface Claimed {
-  readonly control: Control
+  readonly control: ControlListeners
   /** The address of the control API. */
   readonly address: string
-  readonly predecessor: Predecessor | undefined
+  readonly predecessor: PredecessorServer | undefined
   readonly held: HeldSockets
   /** Handed to a successor, but not to systemd: they must end with the process. */
   readonly xdp: readonly XdpAttachment[]
@@ -100,7 +100,7 @@ export function runProcess(run: ServerRun, options: StartOptions, claimed: Claim
   }
 
   /** Both processes answer now. The old one ends, and this one adds its latest changes. */
-  async function replace(before: Predecessor): Promise<void> {
+  async function replace(before: PredecessorServer): Promise<void> {
     const { feedWatchdog } = await supervisor
     await control.listen(held)
     const ended = before.end()

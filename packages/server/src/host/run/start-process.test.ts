@@ -218,7 +218,7 @@ test('a server does not start on state of a newer format, unless it still has it
   await expect(start()).rejects.toThrow(`${newer} has format 99`)
   writeFileSync(own, text)
   await expect(start()).rejects.toThrow(`${own} has format 99`)
-  expect([own, newer].map((one) => readFileSync(one, 'utf8'))).toEqual([text, text])
+  expect([own, newer].map((path) => readFileSync(path, 'utf8'))).toEqual([text, text])
 })
 
 describe('a server does not start, logs one line with the reason and leaves nothing behind', () => {
@@ -229,7 +229,7 @@ describe('a server does not start, logs one line with the reason and leaves noth
     await new Promise<void>((resolve) => udp.bind(0, HOST, resolve))
     const loopback = createServer()
     await new Promise<void>((resolve) => loopback.listen(0, '127.0.0.1', resolve))
-    const [tcpPort, udpPort, controlPort] = [tcp, udp, loopback].map((one) => (one.address() as AddressInfo).port)
+    const [tcpPort, udpPort, controlPort] = [tcp, udp, loopback].map((socket) => (socket.address() as AddressInfo).port)
     await expect(start(config({ listen: `${HOST}:${tcpPort}` }))).rejects.toThrow(
       `cannot listen on tcp ${HOST}:${tcpPort}: address already in use`,
     )

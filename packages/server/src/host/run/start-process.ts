@@ -128,11 +128,11 @@ function reportXdp(problems: Problems, unused: readonly XdpRefusal[]): void {
       : `is not in use on ${name}, sockets answer instead`
     return `AF_XDP ${sockets} if the firewall and rp_filter allow it`
   }
-  const found = unused.map((one) => ({
+  const found = unused.map((address) => ({
     level: 'warn' as const,
-    subject: one.name,
+    subject: address.name,
     about: THIS_SERVER,
-    message: `${effectOf(one)}: ${one.problem}`,
+    message: `${effectOf(address)}: ${address.problem}`,
   }))
   problems.set('xdp_unused', found)
 }

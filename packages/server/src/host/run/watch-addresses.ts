@@ -13,7 +13,7 @@ export async function watchAddresses(
   forQueries: readonly SocketAddress[],
 ): Promise<void> {
   const distinct = [...new Map(all.map((place) => [place.address, place])).values()]
-  async function look(): Promise<void> {
+  async function poll(): Promise<void> {
     const missing = new Set<string>()
     for (const place of distinct) if (await isMissing(place)) missing.add(place.address)
     const isDeaf = forQueries.every(({ address }) => missing.has(address))
@@ -29,8 +29,8 @@ export async function watchAddresses(
       })),
     )
   }
-  host.clock.every(LOOK_MS, () => void look())
-  await look()
+  host.clock.every(POLL_MS, () => void poll())
+  await poll()
 }
 
-const LOOK_MS = 2000
+const POLL_MS = 2000

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { hostname, tmpdir } from 'node:os'
 import { join } from 'node:path'
 
-import { isName } from '@windrose/system'
+import { isMemberName } from '@windrose/system'
 import { obtainServerName } from './server-name.ts'
 
 let directory: string
@@ -16,7 +16,7 @@ describe("a server's name", () => {
     const name = obtainServerName(directory)
     expect(obtainServerName(directory)).toBe(name)
     expect(name.startsWith(hostname().slice(0, 3))).toBe(true)
-    expect(isName(name)).toBe(true)
+    expect(isMemberName(name)).toBe(true)
   })
 
   test('differs between two servers on one machine', () => {

@@ -1,7 +1,7 @@
 import { linkSync, readlinkSync, renameSync, rmSync, symlinkSync } from 'node:fs'
 import { join } from 'node:path'
 import { StartRefused } from '@windrose/snapshot'
-import { describeProcess, isRunning } from '../process/process-identity.ts'
+import { describeProcess, isProcessRunning } from '../process/process-identity.ts'
 import { isNotKept } from './no-room.ts'
 
 /**
@@ -23,7 +23,7 @@ export function lockStateDir(stateDir: string): () => void {
       if (created === 'no room') return () => undefined
       continue
     }
-    if (isRunning(held)) {
+    if (isProcessRunning(held)) {
       const pid = Number.parseInt(held, 10)
       throw new StartRefused(
         `another windrose (pid ${pid}) uses state_dir ${stateDir}; stop it, or set a different state_dir`,
@@ -55,7 +55,7 @@ export function takePassedLock(stateDir: string): () => void {
   const file = join(stateDir, 'lock')
   const passed = read(file) ?? ''
   // The other process may have seen more of /proc than this one, or less.
-  const isOwn = Number.parseInt(passed, 10) === process.pid && isRunning(passed)
+  const isOwn = Number.parseInt(passed, 10) === process.pid && isProcessRunning(passed)
   return isOwn ? () => release(file, passed) : lockStateDir(stateDir)
 }
 

@@ -33,7 +33,7 @@ export function obtainToken(stateDir: string): ObtainedToken {
     }
     throw new StartRefused(`cannot use the token file ${file}: ${(error as Error).message}`, { cause: error })
   }
-  const read = readToken(found.content)
+  const read = readOwnToken(found.content)
   if ('problem' in read) throw new StartRefused(`${file}: ${read.problem}; remove it to get a new one`)
   const { token } = read
   if (found.openedWith === undefined) return { token, isKept: true }
@@ -45,7 +45,7 @@ export function obtainToken(stateDir: string): ObtainedToken {
 }
 
 /** Reads the token from the text of its file. */
-export function readToken(text: string): { readonly token: string } | { readonly problem: string } {
+export function readOwnToken(text: string): { readonly token: string } | { readonly problem: string } {
   const token = text.trim()
   return /^[\x21-\x7e]{16,}$/.test(token) ? { token } : { problem: 'no token of 16 characters or more' }
 }
@@ -78,7 +78,7 @@ export function followToken(
   if (isKept) {
     const warn = (problem: string): void =>
       log.warn({ event: 'token_unusable' }, `token file not usable, using the last token: ${problem}`)
-    const current = followFile({ clock, disk }, tokenFile(stateDir), readToken, warn)
+    const current = followFile({ clock, disk }, tokenFile(stateDir), readOwnToken, warn)
     return () => current().token
   }
   const cancel = clock.every(TOKEN_RETRY_MS, async () => {

@@ -4,6 +4,6 @@ import { realMachine } from '@windrose/system'
 import { runWhatIf, type WhatIfTask } from '@windrose/what-if'
 
 /** What the what-if thread loads for its first task. A lazy import of the package would load all of it. */
-export function answer(task: WhatIfTask): Promise<unknown> {
+export function answerWhatIf(task: WhatIfTask): Promise<unknown> {
   return runWhatIf(task, onceReader(realMachine.disk, realDnsClient))
 }

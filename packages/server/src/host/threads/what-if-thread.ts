@@ -1,5 +1,5 @@
 import { COMPILE_LIMIT_MS } from '@windrose/snapshot'
-import { type Clock, realClock, Usage } from '@windrose/system'
+import { type Clock, realClock, SharedUsage } from '@windrose/system'
 import type { WhatIfResult, WhatIfRunner, WhatIfTask } from '@windrose/what-if'
 import { type TaskFailure, TaskThread } from './task-thread.ts'
 
@@ -12,7 +12,7 @@ export class WhatIfThread implements WhatIfRunner {
   readonly #clock: Clock
   readonly #thread: TaskThread
   readonly #second: TaskThread
-  readonly #asked = new Usage()
+  readonly #asked = new SharedUsage()
 
   /** `entry` is the code of the thread. `megabytes` limits its objects; client maps and tries are outside this limit. */
   constructor(

@@ -5,4 +5,4 @@ import { answerTasks } from './answer-tasks.ts'
 const REST_MS = 2000
 
 /** Entry point of the thread that runs what-if tasks. */
-answerTasks(async (task: WhatIfTask) => (await import('./what-if-code.ts')).answer(task), REST_MS)
+answerTasks(async (task: WhatIfTask) => (await import('./what-if-code.ts')).answerWhatIf(task), REST_MS)

@@ -68,7 +68,10 @@ function hasGrant(libc: Libc, isWanted: boolean): boolean {
 
 /** Prefers what a predecessor has attached, which this process could not attach again. Closes what is not wanted. */
 export function inheritXdp(libc: Libc, own: XdpInterfaces, inherited: readonly XdpAttachment[]): XdpInterfaces {
-  const interfaces = own.map((one) => ('problem' in one ? inherited.find(({ name }) => name === one.name) : one) ?? one)
-  for (const fd of inherited.filter((one) => !interfaces.includes(one)).flatMap(descriptorsOf)) libc.close(fd)
+  const interfaces = own.map(
+    (opened) => ('problem' in opened ? inherited.find(({ name }) => name === opened.name) : opened) ?? opened,
+  )
+  for (const fd of inherited.filter((attachment) => !interfaces.includes(attachment)).flatMap(descriptorsOf))
+    libc.close(fd)
   return interfaces
 }

@@ -1,10 +1,10 @@
-import { Draw } from '../../draw.ts'
-import { beginHistory, faultStep, type History, type Subject, WARM_MS } from '../../history.ts'
+import { beginHistory, faultStep, type SimulatedHistory, type Subject, WARM_MS } from '../../history.ts'
 import { layoutOf } from '../../layout.ts'
+import { RandomStream } from '../../random-stream.ts'
 import { COMMON_FAULTS, drawFault, FLEET } from '../../world/faults.ts'
 import { drawService } from '../services/services.ts'
 import { addWeb } from '../services/static-services.ts'
-import { addOutage, type Mistake, type Outage } from './mistakes.ts'
+import { addOutage, type Mistake, type PlannedOutage } from './mistakes.ts'
 
 /** A5, A7 and A8: outages that an ordinary mistake hides from the verdicts or from the incidents. */
 export const ALARM: Subject = {
@@ -23,8 +23,8 @@ export const ALARM: Subject = {
  * One outage under the judges of the alarm alone, which must also hold while verdicts or incidents are broken. The fleet is small,
  * and the history ends with the page, so that many seeds can be played.
  */
-export function outageAlone(seed: number): History {
-  const draw = new Draw(seed)
+export function outageAlone(seed: number): SimulatedHistory {
+  const draw = new RandomStream(seed)
   const sites = ['ams', 'ord', 'sin'].slice(0, draw.pick([2, 2, 2, 3]))
   const layout = layoutOf(sites, { stores: [draw.pick(['ams', 'cloud'])], isSigned: false })
   const history = beginHistory(seed, { ...layout, hasDownAfter: draw.chance(0.5) }, 180_000)
@@ -46,7 +46,12 @@ export function outageAlone(seed: number): History {
   return history
 }
 
-function drawOutage({ layout }: History, number: number, mistakes: readonly Mistake[], draw: Draw): Outage {
+function drawOutage(
+  { layout }: SimulatedHistory,
+  number: number,
+  mistakes: readonly Mistake[],
+  draw: RandomStream,
+): PlannedOutage {
   const atMs = WARM_MS + draw.between(8000, 12_000)
   const service = drawService(layout, number, draw, [1, 1, 2])
   return {

@@ -1,22 +1,22 @@
 import { readFileSync } from 'node:fs'
 import { parse } from 'yaml'
-import { Draw } from '../../draw.ts'
 import { noticesOf } from '../../evidence/notice.ts'
-import { beginHistory, faultStep, type History, type Step, WARM_MS } from '../../history.ts'
+import { beginHistory, faultStep, type HistoryStep, type SimulatedHistory, WARM_MS } from '../../history.ts'
 import { addressAt, layoutOf } from '../../layout.ts'
+import { RandomStream } from '../../random-stream.ts'
 import { brokenBy } from '../../ruling.ts'
 import { DEFAULT_KEYS } from '../../world/configuration.ts'
-import { Owner } from '../services/owner.ts'
+import { EndpointOwner } from '../services/owner.ts'
 import { Pusher } from '../services/pusher.ts'
 import { spellStep } from '../services/routine.ts'
-import { familyOf, type Pool } from '../services/services.ts'
+import { type DrawnPool, familyOf } from '../services/services.ts'
 
 /**
  * A busy hour of examples/company, in which every client keeps a working address. So no message may be one of the alarm. Each turn
  * has the deploys of five services, and the restart of a server. Beside them a pool fails, or in every fifth turn a site burns.
  */
-export function companyHour(seed: number): History {
-  const draw = new Draw(seed)
+export function companyHour(seed: number): SimulatedHistory {
+  const draw = new RandomStream(seed)
   const history = beginHistory(seed, layoutOf(['fra', 'iad', 'sin'], { isSigned: false }), TURNS * TURN_MS)
   const { layout, steps, judges } = history
   const pools = addCompany(history)
@@ -46,13 +46,15 @@ export function companyHour(seed: number): History {
 }
 
 /** Adds the company with the same rate of deploys, and no failure. A pool of one machine cannot be deployed in turn, and is spared. */
-export function addCompanyRoutine(history: History): {
+export function addCompanyRoutine(history: SimulatedHistory): {
   readonly addresses: readonly string[]
   readonly deploys: number
 } {
-  const draw = new Draw(history.seed)
+  const draw = new RandomStream(history.seed)
   const pools = addCompany(history)
-  const rolling = pools.filter(({ addresses }) => addresses.filter((one) => familyOf(one) === 'ipv4').length > 1)
+  const rolling = pools.filter(
+    ({ addresses }) => addresses.filter((address) => familyOf(address) === 'ipv4').length > 1,
+  )
   const busyUntil = new Map(rolling.map(({ owner }) => [owner, 0]))
   let deploys = 0
   for (let atMs = WARM_MS; atMs < WARM_MS + history.busyMs; atMs += TURN_MS / 5, deploys++) {
@@ -73,14 +75,14 @@ const RESTART_MS = 15_000
 const IRREPLACEABLE = ['payments/fra', 'wiki/fra']
 
 /** Restarts one endpoint at a time. */
-function deploy({ addresses }: Pool, atMs: number): readonly Step[] {
+function deploy({ addresses }: DrawnPool, atMs: number): readonly HistoryStep[] {
   return addresses.map((address, i) =>
     spellStep({ addresses: [address], condition: 'restarting', atMs: atMs + 2 * i * RESTART_MS, forMs: RESTART_MS }),
   )
 }
 
 /** Writes the services of all teams into the configuration, and adds their leases and pushes. Returns the pools that have machines. */
-function addCompany(history: History): readonly Pool[] {
+function addCompany(history: SimulatedHistory): readonly DrawnPool[] {
   const { settings, layout, preparations } = history
   const platform = readExample('gslb.yaml')
   for (const file of [platform, ...Object.keys(platform.teams!).map((team) => readExample(`teams/${team}.yaml`))]) {
@@ -94,10 +96,10 @@ function addCompany(history: History): readonly Pool[] {
       const fixed: readonly string[] = JSON.stringify(written).match(/(?<=")(10\.|2001:)[^"]+/g) ?? []
       const subnet = 1 + LEASING.indexOf(owner)
       const leased = subnet === 0 ? [] : [1, 2].map((host) => addressAt(layout, site, subnet, host))
-      if (leased.length > 0) new Owner(history, { owner, site, addresses: leased, feed: 'lease' }, 'ns1')
+      if (leased.length > 0) new EndpointOwner(history, { owner, site, addresses: leased, feed: 'lease' }, 'ns1')
       for (const address of owner === 'invoices' ? fixed : [])
         for (const { name } of layout.servers) new Pusher(history, address, name)
-      const addresses = [...fixed, ...leased].filter((one) => one !== NEVER_INSTALLED)
+      const addresses = [...fixed, ...leased].filter((address) => address !== NEVER_INSTALLED)
       return addresses.length === 0 ? [] : { owner, site, addresses, feed: 'file' as const }
     }),
   )

@@ -1,25 +1,25 @@
+import { type Connectivity, connectivityOf } from '../../evidence/connectivity.ts'
 import { Contacts } from '../../evidence/contacts.ts'
-import { type Hearing, hearingOf } from '../../evidence/hearing.ts'
-import { type Notice, noticesOf } from '../../evidence/notice.ts'
+import { type ArrivedNotice, noticesOf } from '../../evidence/notice.ts'
 import { SETTLE_MS } from '../../evidence/truth.ts'
-import { type History, observerOf } from '../../history.ts'
+import { observerOf, type SimulatedHistory } from '../../history.ts'
 import type { ServerMachine } from '../../host/server-machine.ts'
 import { OUTSIDE } from '../../layout.ts'
 import { brokenBy } from '../../ruling.ts'
 import { ask } from '../../world/user.ts'
 import type { World } from '../../world/world.ts'
-import { addressesOf, CHECKS, familyOf, type Service } from '../services/services.ts'
+import { addressesOf, CHECKS, type DrawnService, familyOf } from '../services/services.ts'
 import { BEYOND_MS, OutageJudge } from './judge-outage.ts'
-import { Sight } from './sight.ts'
-import type { Watched } from './watched.ts'
+import { ProbeEvidence } from './probe-evidence.ts'
+import type { WatchedService } from './watched-service.ts'
 
 /**
  * Adds the judges of the alarm for one service: dead answers are paged, and no others. The returned function tells whether there
  * is an outage, and all of it has been paged.
  */
-export function judgeAlarm(history: History, service: Watched): () => boolean {
+export function judgeAlarm(history: SimulatedHistory, service: WatchedService): () => boolean {
   const contacts = observerOf(history, Contacts)
-  const hearing = hearingOf(history)
+  const hearing = connectivityOf(history)
   let judge: AlarmJudge | undefined
   history.judges.push((world) => {
     judge ??= new AlarmJudge(world, service, contacts, hearing)
@@ -29,7 +29,7 @@ export function judgeAlarm(history: History, service: Watched): () => boolean {
 }
 
 /** A drawn service that nobody forces down, and whose outage nobody announces. */
-export function watchedOf({ name, pools, check, fence, missingFamily }: Service): Watched {
+export function watchedOf({ name, pools, check, fence, missingFamily }: DrawnService): WatchedService {
   return {
     name,
     addresses: pools.flatMap(({ addresses }) => addresses),
@@ -48,23 +48,23 @@ const EVERY_MS = 2000
 
 class AlarmJudge {
   readonly #world: World
-  readonly #service: Watched
-  readonly #hearing: Hearing
-  readonly #sight: Sight
+  readonly #service: WatchedService
+  readonly #hearing: Connectivity
+  readonly #evidence: ProbeEvidence
   readonly #outages: readonly OutageJudge[]
   /** The times at which a server may have taken the answers of some client for failing. */
   readonly #doubts: ReadonlyMap<ServerMachine, number[]>
   #notices = 0
 
-  constructor(world: World, service: Watched, contacts: Contacts, hearing: Hearing) {
+  constructor(world: World, service: WatchedService, contacts: Contacts, hearing: Connectivity) {
     this.#world = world
     this.#service = service
     this.#hearing = hearing
-    this.#sight = new Sight(world, contacts, service.addresses)
+    this.#evidence = new ProbeEvidence(world, contacts, service.addresses)
     this.#doubts = new Map(world.servers.map((server) => [server, []]))
     this.#outages = [...new Set(service.addresses.map(familyOf))].flatMap((family) =>
       [...world.layout.sites, OUTSIDE.site].map(
-        (site) => new OutageJudge(world, service, { site, family }, this.#sight, contacts),
+        (site) => new OutageJudge(world, service, { site, family }, this.#evidence, contacts),
       ),
     )
   }
@@ -76,7 +76,7 @@ class AlarmJudge {
 
   async judge(): Promise<void> {
     const world = this.#world
-    this.#sight.observe(EVERY_MS)
+    this.#evidence.observe(EVERY_MS)
     for (const server of world.servers) this.#observe(server)
     const notices = noticesOf(world)
     // A wrong check fails addresses that work, which the world does not know.
@@ -98,12 +98,12 @@ class AlarmJudge {
       const answer = ask(this.#world, server, this.#service.name, site, family)?.addresses
       if (this.#hearing.forgetful.includes(server)) outage.forget(server)
       outage.observe(server, answer, EVERY_MS)
-      mayFail ||= (answer ?? []).every((address) => this.#sight.mayFail(server, address))
+      mayFail ||= (answer ?? []).every((address) => this.#evidence.mayFail(server, address))
     }
     if (mayFail) this.#doubts.get(server)!.push(this.#world.timeline.now)
   }
 
-  #findFlaw({ from, at }: Notice): string | false {
+  #findFlaw({ from, at }: ArrivedNotice): string | false {
     const server = this.#world.server(from.name)
     const doubts = this.#doubts.get(server)!
     const { name } = this.#service

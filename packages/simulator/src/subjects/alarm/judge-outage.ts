@@ -1,14 +1,21 @@
 import { BEAT_MS } from '@windrose/system'
 import type { Contacts } from '../../evidence/contacts.ts'
-import { type Notice, type NoticedHarm, noticesOf, openPages, RANK_MS, ranksBefore } from '../../evidence/notice.ts'
-import { statusOf } from '../../evidence/truth.ts'
-import { formatTime } from '../../history.ts'
+import {
+  type ArrivedNotice,
+  type NoticedHarm,
+  noticesOf,
+  openPages,
+  RANK_MS,
+  ranksBefore,
+} from '../../evidence/notice.ts'
+import { readServerStatus } from '../../evidence/truth.ts'
+import { formatTimelineTime } from '../../history.ts'
 import type { ServerMachine } from '../../host/server-machine.ts'
 import { broken, brokenBy, type Exception, KEPT } from '../../ruling.ts'
 import { FLEET } from '../../world/faults.ts'
 import type { World } from '../../world/world.ts'
-import type { Sight } from './sight.ts'
-import type { Watched, WatchedClient } from './watched.ts'
+import type { ProbeEvidence } from './probe-evidence.ts'
+import type { WatchedClient, WatchedService } from './watched-service.ts'
 
 /** One server gives a client dead answers without a break, can see that, and reaches the receiver. */
 interface Witness {
@@ -24,22 +31,28 @@ interface Witness {
 export class OutageJudge {
   readonly client: WatchedClient
   readonly #world: World
-  readonly #service: Watched
-  readonly #sight: Sight
+  readonly #service: WatchedService
+  readonly #evidence: ProbeEvidence
   readonly #contacts: Contacts
   readonly #witnesses = new Map<ServerMachine, Witness>()
   /** For how long each server has given the client a passing address, as far as its disk can remember. */
   readonly #servedMs = new Map<ServerMachine, number>()
   /** The rulings that the present outage has had, so that it counts once. */
   readonly #ruled = new Set<string>()
-  #page: Notice | undefined
+  #page: ArrivedNotice | undefined
   #pagedAt = Number.NEGATIVE_INFINITY
 
-  constructor(world: World, service: Watched, client: WatchedClient, sight: Sight, contacts: Contacts) {
+  constructor(
+    world: World,
+    service: WatchedService,
+    client: WatchedClient,
+    evidence: ProbeEvidence,
+    contacts: Contacts,
+  ) {
     this.#world = world
     this.#service = service
     this.client = client
-    this.#sight = sight
+    this.#evidence = evidence
     this.#contacts = contacts
   }
 
@@ -54,12 +67,12 @@ export class OutageJudge {
 
   /** `answer` is undefined if the server gives none. */
   observe(server: ServerMachine, answer: readonly string[] | undefined, elapsedMs: number): void {
-    const sight = this.#sight
+    const evidence = this.#evidence
     const { timeline, network } = this.#world
-    const isPassing = (one: string): boolean =>
-      !sight.mayFail(server, one) && network.probe(server.member, one) === 'success'
+    const isPassing = (address: string): boolean =>
+      !evidence.mayFail(server, address) && network.probe(server.member, address) === 'success'
     if (answer?.some(isPassing)) this.#servedMs.set(server, (this.#servedMs.get(server) ?? 0) + elapsedMs)
-    if (!sight.isSteady(server) || !answer?.every((one) => sight.isFailing(server, one))) {
+    if (!evidence.isSteady(server) || !answer?.every((address) => evidence.isFailing(server, address))) {
       this.#witnesses.delete(server)
       return
     }
@@ -68,7 +81,7 @@ export class OutageJudge {
       this.#witnesses.set(server, { since: timeline.now, exception, seenAt: 0, hasNote: false, hasError: false })
     const witness = this.#witnesses.get(server)!
     const lateMs =
-      (answer.every((one) => sight.hasReached(server, one)) ? 0 : UNREACHED_MS) +
+      (answer.every((address) => evidence.hasReached(server, address)) ? 0 : UNREACHED_MS) +
       (network.has('control', FLEET) ? BLOCKED_MS : 0)
     witness.seenAt = Math.max(witness.seenAt, witness.since + this.#service.checkMs + TRANSPORT_MS + lateMs)
     witness.hasNote ||= answer.length === 0
@@ -107,13 +120,13 @@ export class OutageJudge {
     (this.client.site === this.#service.fenced || !clients.includes(' in '))
 
   async #judgeNote(server: ServerMachine, witness: Witness): Promise<void> {
-    const { notes = [] } = (await statusOf(this.#world, server))!
+    const { notes = [] } = (await readServerStatus(this.#world, server))!
     witness.hasNote = notes.some(({ kind, service }) => kind === 'failing_addresses' && service === this.#service.name)
     this.#world.rule('A8', brokenBy(!witness.hasNote && `${this.#format(server, witness)}, and status has no note`))
   }
 
   async #judgeError(server: ServerMachine, witness: Witness): Promise<void> {
-    const { problems } = (await statusOf(this.#world, server))!
+    const { problems } = (await readServerStatus(this.#world, server))!
     witness.hasError = problems.some(
       ({ kind, level, subject }) => kind === 'answers_failing' && level === 'error' && subject === this.#service.name,
     )
@@ -122,7 +135,7 @@ export class OutageJudge {
   }
 
   /** A7: no server that hears the witness resolves its page. */
-  #judgeEnd(server: ServerMachine, witness: Witness, page: Notice): void {
+  #judgeEnd(server: ServerMachine, witness: Witness, page: ArrivedNotice): void {
     const world = this.#world
     const end = noticesOf(world).find(({ kind, status, at }) => kind === page.kind && status === 'up' && at > page.at)
     if (end === undefined) world.rule('A7 lasting', KEPT)
@@ -147,9 +160,9 @@ export class OutageJudge {
     const { servers, network } = this.#world
     const dueAt = Math.max(seenAt + BEYOND_MS, this.#pagedAt + TRANSPORT_MS)
     const ahead = servers.filter(
-      (one) => ranksBefore(one.member, server.member) || !network.reachesControl(server.member),
+      (other) => ranksBefore(other.member, server.member) || !network.reachesControl(server.member),
     )
-    const heard = ahead.filter((one) => one !== server && !this.#contacts.between(server, one).isLost)
+    const heard = ahead.filter((other) => other !== server && !this.#contacts.between(server, other).isLost)
     const turnMs = heard.length * RANK_MS
     const last = noticesOf(this.#world).findLast(({ kind, at }) => kind === 'answers_failing' && at <= dueAt + turnMs)
     return Math.max(dueAt, (last?.at ?? 0) + UPDATE_MS + TRANSPORT_MS) + turnMs + BEAT_MS
@@ -157,7 +170,7 @@ export class OutageJudge {
 
   #format({ name }: ServerMachine, { since }: Witness): string {
     const { site, family } = this.client
-    return `${name} has given clients of ${this.#service.name} at ${site} dead answers for ${family} since ${formatTime(since)}`
+    return `${name} has given clients of ${this.#service.name} at ${site} dead answers for ${family} since ${formatTimelineTime(since)}`
   }
 }
 

@@ -1,29 +1,29 @@
-import { hearingOf } from '../../evidence/hearing.ts'
-import type { History } from '../../history.ts'
+import { connectivityOf } from '../../evidence/connectivity.ts'
+import type { SimulatedHistory } from '../../history.ts'
 import type { ServerMachine } from '../../host/server-machine.ts'
 import { OUTSIDE } from '../../layout.ts'
-import type { Condition } from '../../world/origins.ts'
+import type { OriginCondition } from '../../world/origins.ts'
 import type { World } from '../../world/world.ts'
-import { Owner } from '../services/owner.ts'
+import { EndpointOwner } from '../services/owner.ts'
 import { spellStep } from '../services/routine.ts'
-import { configure, type Pool, type Service } from '../services/services.ts'
-import { Ledger, SPREAD_MS, send } from '../sources/ledger.ts'
+import { configure, type DrawnPool, type DrawnService } from '../services/services.ts'
+import { SPREAD_MS, send, WriteLedger } from '../sources/ledger.ts'
 import { judgeAlarm, watchedOf } from './judge-alarm.ts'
-import type { Watched } from './watched.ts'
+import type { WatchedService } from './watched-service.ts'
 
 /** An outage of one service, and what its operators have done before. They send everything to `server`. */
-export interface Outage {
+export interface PlannedOutage {
   readonly mistake: Mistake
-  readonly service: Service
+  readonly service: DrawnService
   readonly server: string
-  readonly condition: Condition
+  readonly condition: OriginCondition
   readonly atMs: number
   readonly forMs: number
 }
 
 /** Adds a service, its outage, and the judges of the alarm. Returns what `judgeAlarm` does. */
-export function addOutage(history: History, outage: Outage): () => boolean {
-  const feed: Pool['feed'] = outage.mistake === 'broken image' ? 'site' : 'file'
+export function addOutage(history: SimulatedHistory, outage: PlannedOutage): () => boolean {
+  const feed: DrawnPool['feed'] = outage.mistake === 'broken image' ? 'site' : 'file'
   const service = { ...outage.service, pools: outage.service.pools.map((pool) => ({ ...pool, feed })) }
   configure(history, service)
   history.preparations.push(({ trace }) => trace?.(`SERVICE with ${outage.mistake} ${JSON.stringify(service)}`))
@@ -42,7 +42,9 @@ export type Mistake =
   | 'never installed'
 
 /** Each adds its steps, and returns what the judges must know of them. */
-const MISTAKES: Readonly<Record<Mistake, (history: History, outage: Outage) => Partial<Watched>>> = {
+const MISTAKES: Readonly<
+  Record<Mistake, (history: SimulatedHistory, outage: PlannedOutage) => Partial<WatchedService>>
+> = {
   'no last resort': (history, outage) => {
     Object.assign(history.settings.services[outage.service.name]!, { on_all_down: 'servfail' })
     fail(history, outage)
@@ -67,8 +69,8 @@ const MISTAKES: Readonly<Record<Mistake, (history: History, outage: Outage) => P
   },
   'broken image': (history, { service, server, condition, atMs, forMs }) => {
     const addresses = service.pools.flatMap((pool) => {
-      const fresh = pool.addresses.map((one) => one.replace(/\d+$/, (host) => `${100 + Number(host)}`))
-      const owner = new Owner(history, pool, server)
+      const fresh = pool.addresses.map((address) => address.replace(/\d+$/, (host) => `${100 + Number(host)}`))
+      const owner = new EndpointOwner(history, pool, server)
       owner.list(atMs, fresh)
       for (const address of fresh) history.addresses.push(address)
       history.steps.push(spellStep({ addresses: fresh, condition, atMs: 1, forMs: atMs + forMs }))
@@ -82,13 +84,13 @@ const MISTAKES: Readonly<Record<Mistake, (history: History, outage: Outage) => P
   },
 }
 
-function fail({ steps }: History, { service, condition, atMs, forMs }: Outage): void {
+function fail({ steps }: SimulatedHistory, { service, condition, atMs, forMs }: PlannedOutage): void {
   steps.push(spellStep({ addresses: service.pools.flatMap(({ addresses }) => addresses), condition, atMs, forMs }))
 }
 
 /** Overrides each pool shortly before the outage. */
-function override({ steps }: History, { service, server, atMs }: Outage, keys: object): Ledger {
-  const ledger = new Ledger()
+function override({ steps }: SimulatedHistory, { service, server, atMs }: PlannedOutage, keys: object): WriteLedger {
+  const ledger = new WriteLedger()
   for (const { owner, site } of service.pools) {
     const body = { target: `${owner}/${site}`, reason: 'work', author: 'team', ...keys }
     steps.push({
@@ -103,9 +105,9 @@ function override({ steps }: History, { service, server, atMs }: Outage, keys: o
   return ledger
 }
 
-function announce(history: History, outage: Outage, forMs: number): Partial<Watched> {
+function announce(history: SimulatedHistory, outage: PlannedOutage, forMs: number): Partial<WatchedService> {
   const ledger = override(history, outage, { action: 'drain', outage: [outage.service.name], for: `${forMs}ms` })
-  const hearing = hearingOf(history)
+  const hearing = connectivityOf(history)
   history.judges.push((world) => ledger.spread({ world, hearing, now: world.timeline.now }))
   fail(history, outage)
   const isAnnounced = ({ timeline: { now }, network }: World, server: ServerMachine): boolean | undefined => {

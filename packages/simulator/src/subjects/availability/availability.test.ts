@@ -1,4 +1,4 @@
-import { Coverage } from '../../coverage.ts'
+import { PromiseCoverage } from '../../coverage.ts'
 import { faultStep } from '../../history.ts'
 import { play } from '../../play.ts'
 import { read } from '../../world/user.ts'
@@ -22,7 +22,7 @@ async function responsesAfter(history, ask) {
 }
 
 test.each(Object.keys(PLOTS))('all servers report what the fleet has measured if %s', async (plot) => {
-  const coverage = new Coverage()
+  const coverage = new PromiseCoverage()
   expect((await play(availabilityHistory(1, plot), undefined, coverage)).breach).toBeUndefined()
   expect(coverage.judged('A14 gaps')).toBe(4)
 })
@@ -32,7 +32,7 @@ test('a server that was killed in an outage lists it as one loss, and its incide
     const [report] = (await get('availability?service=web1')).services
     const costs = []
     for (const { id } of (await get('incidents')).incidents) costs.push(...(await get(`incidents/${id}`)).services)
-    const sum = (name, key) => costs.reduce((all, one) => all + (one.service === name ? one[key] : 0), 0)
+    const sum = (name, key) => costs.reduce((all, cost) => all + (cost.service === name ? cost[key] : 0), 0)
     return { report, lost: sum('web1', 'lostSeconds'), lastResort: sum('web2', 'lastResortSeconds') }
   })
   for (const { report, lost, lastResort } of responses) {
@@ -82,7 +82,7 @@ test('a new fleet requests nothing once its servers have met, also over midnight
   const parts = new Set()
   history.judges.push(({ timeline, stores: [store] }) => {
     if (timeline.now < 60_000) return
-    for (const key of store.keys().filter((one) => one.endsWith(':days')))
+    for (const key of store.keys().filter((name) => name.endsWith(':days')))
       parts.add(`${key} ${Buffer.from(store.get(key))}`)
   })
   expect((await play(history)).breach).toBeUndefined()

@@ -1,5 +1,5 @@
-import { Draw } from '../../draw.ts'
-import { faultStep, type History, type Step } from '../../history.ts'
+import { faultStep, type HistoryStep, type SimulatedHistory } from '../../history.ts'
+import { RandomStream } from '../../random-stream.ts'
 import { FLEET } from '../../world/faults.ts'
 import { addInitService, initFleet } from '../gray/init-fleet.ts'
 import { spellStep } from '../services/routine.ts'
@@ -13,9 +13,9 @@ const END_MS = 420_000
 const DAY_MS = 86_400_000
 
 /** `at` turns seconds after the start of the outage into a time, and adds some chance. */
-type Plot = (at: (seconds: number) => number) => readonly Step[]
+type Plot = (at: (seconds: number) => number) => readonly HistoryStep[]
 
-function away(kind: 'stopped' | 'killed' | 'wiped' | 'restored', at: string, from: number, to: number): Step {
+function away(kind: 'stopped' | 'killed' | 'wiped' | 'restored', at: string, from: number, to: number): HistoryStep {
   return faultStep({ kind, at }, from, to - from)
 }
 
@@ -45,8 +45,8 @@ export const PLOTS: Readonly<Record<string, Plot>> = {
 }
 
 /** A14: all pools of two services are dead for four minutes, and one of the services has a last resort. */
-export function availabilityHistory(seed: number, plot?: string): History {
-  const draw = new Draw(seed)
+export function availabilityHistory(seed: number, plot?: string): SimulatedHistory {
+  const draw = new RandomStream(seed)
   const history = { ...initFleet(seed, CALM_AT, ['ams', 'ord']), endMs: END_MS }
   const { settings, steps } = history
   const outages = [false, true].map((hasLastResort) => {

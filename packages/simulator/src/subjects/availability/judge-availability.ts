@@ -1,5 +1,5 @@
 import type { AvailabilityBody } from '@windrose/api'
-import type { History } from '../../history.ts'
+import type { SimulatedHistory } from '../../history.ts'
 import { brokenBy } from '../../ruling.ts'
 import { read } from '../../world/user.ts'
 import type { World } from '../../world/world.ts'
@@ -7,7 +7,7 @@ import type { World } from '../../world/world.ts'
 type Report = AvailabilityBody['services'][number]
 
 /** What has truly happened to a service. */
-export interface Outage {
+export interface ActualOutage {
   readonly service: string
   /** For so long no pool worked. */
   readonly forMs: number
@@ -24,7 +24,7 @@ const TURN_SECONDS = 30
  * A14, at the end of a history: each server reports the time that any server has measured, once, and all report about the same loss.
  * The history must give the servers time to meet, and must not destroy the only copy of a measurement.
  */
-export function judgeAvailability(history: History, outages: readonly Outage[]): void {
+export function judgeAvailability(history: SimulatedHistory, outages: readonly ActualOutage[]): void {
   const measured = new Map(outages.map(({ service }) => [service, new Set<number>()]))
   history.preparations.push(({ servers, timeline }) => {
     for (const server of servers) {
@@ -73,7 +73,7 @@ function judgeLoss(world: World, reports: ReadonlyMap<string, Report>): void {
   world.rule('A14 loss', brokenBy(differ && `the servers report ${losses.join(' s and ')} s for ${all[0]!.service}`))
 }
 
-function judgeLastResort(world: World, reports: ReadonlyMap<string, Report>, outage: Outage): void {
+function judgeLastResort(world: World, reports: ReadonlyMap<string, Report>, outage: ActualOutage): void {
   const seconds = outage.hasLastResort ? outage.forMs / 1000 : 0
   for (const [server, { lastResortSeconds = 0 }] of reports) {
     const isWrong = Math.abs(lastResortSeconds - seconds) > (outage.hasLastResort ? TURN_SECONDS : 0)

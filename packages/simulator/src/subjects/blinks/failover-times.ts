@@ -1,9 +1,9 @@
-import { Draw } from '../../draw.ts'
-import { beginHistory, formatTime, WARM_MS } from '../../history.ts'
+import { beginHistory, formatTimelineTime, WARM_MS } from '../../history.ts'
 import { play } from '../../play.ts'
+import { RandomStream } from '../../random-stream.ts'
 import { askWithTtl } from '../../world/user.ts'
 import { addInitService } from '../gray/init-fleet.ts'
-import { fleetOf, type Scene } from './histories.ts'
+import { type BlinkScene, fleetOf } from './histories.ts'
 
 /** How long clients get a primary that fails alone, with either kind of failback. Each line has the means of SEEDS histories. */
 export async function* formatFailoverTimes(seed: number): AsyncGenerator<string> {
@@ -12,7 +12,8 @@ export async function* formatFailoverTimes(seed: number): AsyncGenerator<string>
       for (const failback of ['auto', 'manual']) {
         const all: Times[] = []
         for (let i = 0; i < SEEDS; i++) all.push(await measure(seed + i, failback, { vantages, ...failure }))
-        const mean = (key: keyof Times): string => formatTime(all.reduce((sum, one) => sum + one[key], 0) / SEEDS)
+        const mean = (key: keyof Times): string =>
+          formatTimelineTime(all.reduce((sum, times) => sum + times[key], 0) / SEEDS)
         yield `vantages ${vantages}, ${text}, ${failback}: answered for ${mean('answeredMs')}, cached for ${mean('cachedMs')}`
       }
     }
@@ -32,9 +33,9 @@ interface Times {
   cachedMs: number
 }
 
-async function measure(seed: number, failback: string, scene: Scene): Promise<Times> {
+async function measure(seed: number, failback: string, scene: BlinkScene): Promise<Times> {
   const [blinkMs = 0] = scene.blinksMs
-  const atMs = 2 * WARM_MS + new Draw(seed).between(0, 10_000)
+  const atMs = 2 * WARM_MS + new RandomStream(seed).between(0, 10_000)
   const history = beginHistory(seed, fleetOf(scene.vantages), 0)
   const { name, pools } = addInitService(history, { policy: [{ failover: { failback } }], sizes: [1, 1] })
   const [primary, standby] = pools.flat()

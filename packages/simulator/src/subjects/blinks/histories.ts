@@ -1,15 +1,15 @@
-import { Draw } from '../../draw.ts'
-import { beginHistory, formatTime, type History, WARM_MS } from '../../history.ts'
-import { type Layout, layoutOf } from '../../layout.ts'
-import type { Condition } from '../../world/origins.ts'
+import { beginHistory, formatTimelineTime, type SimulatedHistory, WARM_MS } from '../../history.ts'
+import { type FleetLayout, layoutOf } from '../../layout.ts'
+import { RandomStream } from '../../random-stream.ts'
+import type { OriginCondition } from '../../world/origins.ts'
 import { addInitService } from '../gray/init-fleet.ts'
 import { failoverJudge } from './judge-failovers.ts'
 
 /** What happens to some services with manual failback and the check that `init` writes. */
-export interface Scene {
+export interface BlinkScene {
   /** Each has a server. */
   readonly vantages: number
-  readonly condition: Condition
+  readonly condition: OriginCondition
   /** The lengths of the failures that all tiers share. */
   readonly blinksMs: readonly number[]
   readonly gapMs?: number
@@ -22,7 +22,7 @@ export interface Scene {
 }
 
 /** The database that both sites share is away for 6 s. */
-export const DATABASE_BLINK: Scene = { vantages: 3, condition: 'erring', blinksMs: [6000] }
+export const DATABASE_BLINK: BlinkScene = { vantages: 3, condition: 'erring', blinksMs: [6000] }
 
 /** One failed probe of this check is a verdict, and the next regular one comes a minute later. */
 export const SELDOM: object = {
@@ -34,8 +34,8 @@ export const SELDOM: object = {
   rise: 1,
 }
 
-export function drawScene(seed: number): Scene {
-  const draw = new Draw(seed).fork('scene')
+export function drawScene(seed: number): BlinkScene {
+  const draw = new RandomStream(seed).fork('scene')
   const blinks = draw.pick([0, 1, 1, 1, 2, 3])
   return {
     vantages: draw.pick([1, 2, 3]),
@@ -53,11 +53,11 @@ export function drawScene(seed: number): Scene {
 }
 
 /** H14. The services differ in the moments at which their tiers are probed. */
-export function blinkHistory(seed: number, scene: Scene = drawScene(seed)): History {
+export function blinkHistory(seed: number, scene: BlinkScene = drawScene(seed)): SimulatedHistory {
   const { vantages, condition, blinksMs, gapMs = 0, aloneMs = 0, sizes = [1, 1], check = {} } = scene
   const laterMs = check === SELDOM ? 65_000 : 0
   // The second probe of a target may come two intervals after the first.
-  const beginsAt = 2 * WARM_MS + laterMs + new Draw(seed).between(0, 10_000)
+  const beginsAt = 2 * WARM_MS + laterMs + new RandomStream(seed).between(0, 10_000)
   const startOf = (blink: number): number => blinksMs.slice(0, blink).reduce((at, ms) => at + ms + gapMs, beginsAt)
   const sharedUntil = Math.max(beginsAt, startOf(blinksMs.length) - gapMs)
   const history = beginHistory(seed, fleetOf(vantages), sharedUntil + aloneMs - WARM_MS)
@@ -66,7 +66,7 @@ export function blinkHistory(seed: number, scene: Scene = drawScene(seed)): Hist
   const fail = (what: string, tiers: number, atMs: number, forMs: number): unknown =>
     history.steps.push({
       atMs,
-      text: `${what} are ${condition} for ${formatTime(forMs)}`,
+      text: `${what} are ${condition} for ${formatTimelineTime(forMs)}`,
       run: ({ network }) => {
         for (const address of services.flatMap(({ pools }) => pools.slice(0, tiers).flat()))
           network.origins.set(address, condition, forMs)
@@ -74,14 +74,14 @@ export function blinkHistory(seed: number, scene: Scene = drawScene(seed)): Hist
     })
   for (const [i, forMs] of blinksMs.entries()) fail('all tiers', sizes.length, startOf(i), forMs)
   if (aloneMs > 0) fail('the primaries', 1, beginsAt, sharedUntil + aloneMs - beginsAt)
-  history.judges.push(...services.map((one) => failoverJudge(one, laterMs)))
+  history.judges.push(...services.map((service) => failoverJudge(service, laterMs)))
   return history
 }
 
 const SERVICES = 7
 
 /** Three sites, of which the last ones have a server. */
-export function fleetOf(vantages: number): Layout {
+export function fleetOf(vantages: number): FleetLayout {
   const sites = ['ams', 'ord', 'sin']
   return { ...layoutOf(sites.slice(-vantages), { stores: ['cloud'], isSigned: false }), sites, hasDownAfter: true }
 }

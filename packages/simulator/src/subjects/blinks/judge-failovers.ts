@@ -25,15 +25,15 @@ export function failoverJudge({ name, pools }: InitService, laterMs: number): (w
     const { now } = world.timeline
     const { origins } = world.network
     if (now < WARM_MS) return
-    const isLaterWell = !later.some((one) => origins.isFailing(one))
-    aloneSince = isLaterWell && primary.every((one) => origins.isFailing(one)) ? (aloneSince ?? now) : undefined
+    const isLaterWell = !later.some((address) => origins.isFailing(address))
+    aloneSince = isLaterWell && primary.every((address) => origins.isFailing(address)) ? (aloneSince ?? now) : undefined
     hasFailedAlone ||= aloneSince !== undefined
     hasBlinked ||= !isLaterWell
-    if (primary.every((one) => world.calledDown.has(`${name}/${world.layout.sites[0]}/${one}`))) downAt ??= now
+    if (primary.every((address) => world.calledDown.has(`${name}/${world.layout.sites[0]}/${address}`))) downAt ??= now
     for (const server of world.servers) {
       const addresses = ask(world, server, name)?.addresses
       if (addresses === undefined) continue
-      const isAway = addresses.some((one) => later.includes(one))
+      const isAway = addresses.some((address) => later.includes(address))
       const gives = `${server.name} gives [${addresses.join(' ')}] for ${name}`
       if (isAway && isLaterWell) servedAt ??= now
       if (!hasFailedAlone) world.rule('H14 blink', brokenBy(isAway && `${gives}, whose primary never failed alone`))

@@ -1,4 +1,4 @@
-import { Coverage } from '../../coverage.ts'
+import { PromiseCoverage } from '../../coverage.ts'
 import { countMoves } from '../../flapping-moves.ts'
 import { faultStep, WARM_MS } from '../../history.ts'
 import { play } from '../../play.ts'
@@ -10,7 +10,7 @@ import { AMS, FENCE, ORD, shopHistory, spell } from './shop.ts'
 /** Plays a service with a pool at each of two sites. The promise must hold, and must really have been judged. */
 async function expectKept(promise, keys, busyMs, addSteps, samples = 11) {
   const history = shopHistory(keys, busyMs, addSteps)
-  const coverage = new Coverage()
+  const coverage = new PromiseCoverage()
   expect((await play(history, undefined, coverage)).breach).toBeUndefined()
   expect(coverage.judged(promise)).toBeGreaterThanOrEqual(samples)
   return coverage
@@ -40,7 +40,7 @@ test.each([
     history.settings.rampMs = rampMs
     return rollingDeploys(service, service.pools[0], WARM_MS + 1000, 3).map(spellStep)
   })
-  expect(coverage.print()).not.toContain('EC3')
+  expect(coverage.format()).not.toContain('EC3')
 })
 
 test('a pool that fails in every minute stops moving its clients after five failures', async () => {

@@ -1,19 +1,19 @@
 import type { StatusBody } from '@windrose/api'
 import { SILENCE_MS } from '@windrose/system'
+import { connectivityOf, hasHad } from '../../evidence/connectivity.ts'
 import { Contacts } from '../../evidence/contacts.ts'
-import { hasHad, hearingOf } from '../../evidence/hearing.ts'
-import { isAsked, statusOf } from '../../evidence/truth.ts'
-import { faultStep, type History, observerOf, type Subject, WARM_MS } from '../../history.ts'
+import { isAsked, readServerStatus } from '../../evidence/truth.ts'
+import { faultStep, observerOf, type SimulatedHistory, type Subject, WARM_MS } from '../../history.ts'
 import type { SimulatedProcess } from '../../host/process.ts'
 import type { ServerMachine } from '../../host/server-machine.ts'
 import { broken, KEPT, type Ruling } from '../../ruling.ts'
 import { ask } from '../../world/user.ts'
 import type { World } from '../../world/world.ts'
 import { judgeAlarm, watchedOf } from '../alarm/judge-alarm.ts'
-import { Owner } from '../services/owner.ts'
+import { EndpointOwner } from '../services/owner.ts'
 import { Pusher } from '../services/pusher.ts'
 import { addRoutine } from '../services/routine.ts'
-import { clientsOf, configure, drawService, type Service } from '../services/services.ts'
+import { clientsOf, configure, type DrawnService, drawService } from '../services/services.ts'
 import { Harms } from './harms.ts'
 import {
   allDownJudge,
@@ -28,7 +28,7 @@ import { pageJudge } from './judge-pages.ts'
 import { ReportJudge } from './judge-reports.ts'
 import { RoutineJudge } from './judge-routine.ts'
 import { STATUS_MS, statusJudge } from './judge-status.ts'
-import type { Sample, SampleJudge } from './sample.ts'
+import type { ClientSample, SampleJudge } from './sample.ts'
 import { type Callers, Truth } from './truth.ts'
 
 /** C1 to C6, A1, A2 and A4: what each client gets of services with many features, on a day with deploys and small failures. */
@@ -55,11 +55,11 @@ export const CLIENTS: Subject = {
 const HUNG_MS = 45_000
 
 /** Adds a service with its judges. Its callers send everything to one server, unless the service `pushesToAll`. */
-export function addService(history: History, service: Service, server: string): Callers {
+export function addService(history: SimulatedHistory, service: DrawnService, server: string): Callers {
   const pushing = service.check === 'pushed' ? service.pools.flatMap(({ addresses }) => addresses) : []
   const receivers = service.pushesToAll ? history.layout.servers.map(({ name }) => name) : [server]
   const callers = {
-    owners: new Map(service.pools.map((pool) => [pool, new Owner(history, pool, server)])),
+    owners: new Map(service.pools.map((pool) => [pool, new EndpointOwner(history, pool, server)])),
     pushers: new Map(pushing.map((address) => [address, receivers.map((to) => new Pusher(history, address, to))])),
   }
   configure(history, service)
@@ -80,8 +80,8 @@ export function addService(history: History, service: Service, server: string): 
   return callers
 }
 
-function addJudges(history: History, service: Service, truth: Truth): void {
-  const hearing = hearingOf(history)
+function addJudges(history: SimulatedHistory, service: DrawnService, truth: Truth): void {
+  const hearing = connectivityOf(history)
   const clients = clientsOf(history, service)
   const routine = new RoutineJudge(service)
   const harms = new Harms(service, clients)
@@ -113,7 +113,7 @@ function addJudges(history: History, service: Service, truth: Truth): void {
     harms.observe(world, (server) => truth.factsAt(server))
     judgePages(world, timeline.now >= history.endMs)
     if (timeline.now === history.endMs - readsAheadMs)
-      for (const one of servers) void reports.judge(world, hearing, one)
+      for (const reporter of servers) void reports.judge(world, hearing, reporter)
     for (const address of service.pools.flatMap(({ addresses }) => addresses))
       if (machines.some(({ member }) => !network.isHeard(member, address))) silent.add(address)
     for (const server of timeline.now < WARM_MS ? [] : servers) {
@@ -146,9 +146,9 @@ function isExcused(world: World, { name }: ServerMachine): boolean {
 }
 
 /** All clients of all services share one status of each server. */
-async function readProblems({ world, server }: Sample): Promise<StatusBody['problems']> {
+async function readProblems({ world, server }: ClientSample): Promise<StatusBody['problems']> {
   const at = world.timeline.now
-  if (statuses.get(server)?.at !== at) statuses.set(server, { at, status: (await statusOf(world, server))! })
+  if (statuses.get(server)?.at !== at) statuses.set(server, { at, status: (await readServerStatus(world, server))! })
   return statuses.get(server)!.status.problems
 }
 

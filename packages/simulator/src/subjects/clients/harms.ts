@@ -2,16 +2,16 @@ import { WARM_MS } from '../../history.ts'
 import type { ServerMachine } from '../../host/server-machine.ts'
 import { OUTSIDE } from '../../layout.ts'
 import type { World } from '../../world/world.ts'
-import { addressesOf, type Client, familyOf, type Pool, type Service } from '../services/services.ts'
+import { addressesOf, type DrawnClient, type DrawnPool, type DrawnService, familyOf } from '../services/services.ts'
 import { type Facts, hasEnough, isHealthy } from './truth.ts'
 
 /** One time that a pool has failed, or that a client has lost its last healthy address. Times are on the timeline. */
-export interface Harm {
+export interface ActualHarm {
   /** For people: `shop/ams`. */
   readonly name: string
   readonly service: string
   /** Undefined for a client. */
-  readonly pool: Pool | undefined
+  readonly pool: DrawnPool | undefined
   /** The last time at which all servers surely saw it well. */
   readonly wellAt: number
   /** From `seenAt` until `lastSeenAt`, all servers surely saw the harm. */
@@ -24,23 +24,23 @@ export interface Harm {
   readonly wellTimes: number[]
 }
 
-interface Watched extends Pick<Harm, 'name' | 'service' | 'pool' | 'wellTimes'> {
+interface Watched extends Pick<ActualHarm, 'name' | 'service' | 'pool' | 'wellTimes'> {
   readonly addresses: readonly string[]
   readonly isWell: (facts: Facts) => boolean
   readonly isHarmed: (facts: Facts) => boolean
   wellAt?: number | undefined
   deadAt?: number | undefined
-  last?: Harm
+  last?: ActualHarm
 }
 
 /** Finds the harm to one service that people must be told of, from the world alone. */
 export class Harms {
-  readonly all: Harm[] = []
+  readonly all: ActualHarm[] = []
   readonly #spares: readonly (string | undefined)[]
   readonly #watched: readonly Watched[]
   #observedAt = 0
 
-  constructor(service: Service, clients: readonly Client[]) {
+  constructor(service: DrawnService, clients: readonly DrawnClient[]) {
     this.#watched = [...service.pools.map((pool) => watchPool(service, pool)), ...clients.map(watchClient)]
     this.#spares = service.pools.map(({ spare }) => spare)
   }
@@ -50,7 +50,7 @@ export class Harms {
     const living = servers.filter(({ process }) => process?.isAlive)
     const views = living.filter(({ member }) => network.reaches(member, OUTSIDE)).map(factsAt)
     const mayGive = (outcome: string, addresses: readonly string[]): boolean =>
-      addresses.some((one) => machines.some(({ member }) => network.probe(member, one) === outcome))
+      addresses.some((address) => machines.some(({ member }) => network.probe(member, address) === outcome))
     for (const watched of now < WARM_MS || views.length === 0 ? [] : this.#watched) {
       const { name, service, pool, addresses, wellAt, wellTimes, last } = watched
       // A check that cannot run passes no probe, although the endpoint may work.
@@ -60,7 +60,7 @@ export class Harms {
       if (last !== undefined && deadAt === last.deadAt) last.lastDeadAt = now
       if (views.every(watched.isWell)) {
         watched.wellAt = now
-        const working = addresses.filter((one) => !this.#spares.includes(one))
+        const working = addresses.filter((address) => !this.#spares.includes(address))
         if (views.length === living.length && !mayGive('failure', working)) wellTimes.push(now)
       } else if (views.every(watched.isHarmed)) {
         if (last?.lastSeenAt === this.#observedAt) last.lastSeenAt = now
@@ -74,9 +74,9 @@ export class Harms {
   }
 }
 
-function watchPool(service: Service, pool: Pool): Watched {
+function watchPool(service: DrawnService, pool: DrawnPool): Watched {
   const { site, addresses } = pool
-  const families = [...new Set(addresses.filter((one) => one !== pool.spare).map(familyOf))]
+  const families = [...new Set(addresses.filter((address) => address !== pool.spare).map(familyOf))]
   return {
     name: `${service.name}/${site}`,
     service: service.name,
@@ -86,11 +86,14 @@ function watchPool(service: Service, pool: Pool): Watched {
     isWell: (facts) => families.every((family) => hasEnough(service, pool, family, facts)),
     // A drained pool serves only clients that have nothing else, and `watchClient` finds their harm.
     isHarmed: (facts) =>
-      addresses.every((one) => facts(one).listing === 'listed' && facts(one).isDrained === false && isLost(facts, one)),
+      addresses.every(
+        (address) =>
+          facts(address).listing === 'listed' && facts(address).isDrained === false && isLost(facts, address),
+      ),
   }
 }
 
-function watchClient({ service, family, site, pools, addresses }: Client): Watched {
+function watchClient({ service, family, site, pools, addresses }: DrawnClient): Watched {
   // EC6: a client needs no address of a family that its pools lack, or that it does not get for the sake of the other.
   const isOnlyFamily = service.pools.every((pool) => addressesOf(pool, family).length === pool.addresses.length)
   const mayLack = family === 'ipv6' && service.missingFamily === 'same_site'
@@ -103,8 +106,8 @@ function watchClient({ service, family, site, pools, addresses }: Client): Watch
     wellTimes: [],
     isWell: (facts) => addresses.map(facts).some(isHealthy),
     isHarmed: (facts) =>
-      needed.every((one) => isLost(facts, one)) &&
-      (isOnlyFamily || addresses.some((one) => facts(one).listing === 'listed')),
+      needed.every((address) => isLost(facts, address)) &&
+      (isOnlyFamily || addresses.some((address) => facts(address).listing === 'listed')),
   }
 }
 

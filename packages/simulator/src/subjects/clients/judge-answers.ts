@@ -1,8 +1,8 @@
 import { OUTSIDE } from '../../layout.ts'
 import { KEPT, type Ruling } from '../../ruling.ts'
-import { addressesOf, familyOf, type Pool, preferenceOf } from '../services/services.ts'
+import { addressesOf, type DrawnPool, familyOf, preferenceOf } from '../services/services.ts'
 import type { Votes } from '../services/votes.ts'
-import { findHealthy, type Sample, type SampleJudge } from './sample.ts'
+import { type ClientSample, findHealthy, type SampleJudge } from './sample.ts'
 import { hasEnough, isDead, isHealthy, isOut, isUnconfirmed } from './truth.ts'
 
 /** C1, and C6 for a disk that hangs. */
@@ -23,19 +23,23 @@ export function livingJudge(): SampleJudge {
 /** The longest wait of a manual failover, with all that can put it off. */
 const PENDING_MS = 49_000
 
-function judgeLiving(sample: Sample): Ruling | undefined {
+function judgeLiving(sample: ClientSample): Ruling | undefined {
   const { world, client, answer, facts } = sample
   const healthy = findHealthy(sample)
   // An endpoint whose lease has ended is a matter for C5.
-  const lives = (one: string): boolean =>
-    world.network.isUp(one) && !isOut(facts(one)) && !isUnconfirmed(facts(one)) && facts(one).listing !== 'lapsed'
+  const lives = (address: string): boolean =>
+    world.network.isUp(address) &&
+    !isOut(facts(address)) &&
+    !isUnconfirmed(facts(address)) &&
+    facts(address).listing !== 'lapsed'
   if (healthy === undefined && !client.addresses.some(lives)) return undefined
   // An endpoint in doubt is waited for, but the others of the answer are judged meanwhile.
-  const isOpen = healthy === undefined || (answer.length > 0 && answer.every((one) => facts(one).result === undefined))
+  const isOpen =
+    healthy === undefined || (answer.length > 0 && answer.every((address) => facts(address).result === undefined))
   return isOpen ? 'EC1' : judgeBeside(sample, healthy)
 }
 
-function judgeBeside({ client, answer, facts, breaks }: Sample, healthy: string): Ruling {
+function judgeBeside({ client, answer, facts, breaks }: ClientSample, healthy: string): Ruling {
   const dead = answer.find((address) => isDead(facts(address)))
   if (dead !== undefined) return breaks(`${dead} is dead, and ${healthy} is healthy`)
   if (answer.length > 0) return KEPT
@@ -45,8 +49,10 @@ function judgeBeside({ client, answer, facts, breaks }: Sample, healthy: string)
 }
 
 /** C6 for pushes. */
-export function judgeStranded({ world, client, answer, facts, breaks }: Sample): void {
-  const stranded = client.addresses.find((one) => facts(one).listing === 'listed' && facts(one).result === 'stranded')
+export function judgeStranded({ world, client, answer, facts, breaks }: ClientSample): void {
+  const stranded = client.addresses.find(
+    (address) => facts(address).listing === 'listed' && facts(address).result === 'stranded',
+  )
   if (stranded === undefined) return
   const hasDead = answer.some((address) => isDead(facts(address)))
   world.rule('C6 pushes', hasDead ? breaks(`only the server of ${stranded} is lost`) : KEPT)
@@ -72,7 +78,7 @@ export function allDownJudge(votes: Votes, wasSilent: (address: string) => boole
         unreachable.add(address)
     }
     if (!addresses.map(facts).every(isOut)) return
-    const down = addresses.filter((one) => facts(one).listing === 'listed' && facts(one).result === 'down')
+    const down = addresses.filter((address) => facts(address).listing === 'listed' && facts(address).result === 'down')
     if (down.length === 0) return
     world.rule(
       'C2',
@@ -87,21 +93,24 @@ export function allDownJudge(votes: Votes, wasSilent: (address: string) => boole
 
 /** The `reachable` addresses are down, but have always sent packets back. */
 function judgeAllDown(
-  { client, answer, facts, breaks }: Sample,
+  { client, answer, facts, breaks }: ClientSample,
   reachable: readonly string[],
   unreachable: ReadonlySet<string>,
 ): Ruling {
   const { service, addresses, pools } = client
-  const wrong = answer.find((one) => facts(one).result === 'never' || (unreachable.has(one) && reachable.length > 0))
+  const wrong = answer.find(
+    (address) => facts(address).result === 'never' || (unreachable.has(address) && reachable.length > 0),
+  )
   if (wrong !== undefined) return breaks(`${wrong} has never passed, or is unreachable while another one responds`)
   // IPv4 chooses the site for both families, and prefers one whose IPv6 works.
   if (service.missingFamily === 'same_site' && pools.some((pool) => addressesOf(pool, 'ipv6').length > 0)) return 'EC6'
   if (answer.length === 0) return breaks('its endpoints may only have a broken check')
   const usual = preferenceOf(client)[0]?.addresses.filter((address) => reachable.includes(address)) ?? []
-  if (usual.length === 0) return reachable.length > 0 && answer.some((one) => !reachable.includes(one)) ? 'EC2' : KEPT
-  if (usual.some((one) => answer.includes(one))) return KEPT
-  if (service.policy === 'manual' || addresses.some((one) => facts(one).isDrained !== false)) return 'EC3'
-  if (addresses.some((one) => facts(one).result === 'disputed')) return 'EC1'
+  if (usual.length === 0)
+    return reachable.length > 0 && answer.some((address) => !reachable.includes(address)) ? 'EC2' : KEPT
+  if (usual.some((address) => answer.includes(address))) return KEPT
+  if (service.policy === 'manual' || addresses.some((address) => facts(address).isDrained !== false)) return 'EC3'
+  if (addresses.some((address) => facts(address).result === 'disputed')) return 'EC1'
   return breaks(`its usual site has ${usual[0]}, which only fails its check`)
 }
 
@@ -117,15 +126,16 @@ export function noReturnJudge(wasSilent: (address: string) => boolean): SampleJu
     const { network, machines } = world
     const [usual] = preferenceOf(client)
     if (usual?.feed !== 'file' || client.service.check === 'pushed' || client.family !== 'ipv4') return
-    const own = addressesOf(usual, 'ipv4').filter((one) => one !== usual.spare)
-    const isThere = answer.some((one) => own.includes(one))
-    const isSilent = (one: string): boolean =>
-      machines.every(({ member }) => network.probe(member, one) === 'failure' && !network.isHeard(member, one))
+    const own = addressesOf(usual, 'ipv4').filter((address) => address !== usual.spare)
+    const isThere = answer.some((address) => own.includes(address))
+    const isSilent = (address: string): boolean =>
+      machines.every(({ member }) => network.probe(member, address) === 'failure' && !network.isHeard(member, address))
     if (facts(own[0]!).isDrained !== false || !network.reaches(server.member, OUTSIDE)) phase = undefined
     else if (!own.every(isSilent))
-      phase = isThere && own.every((one) => network.isUp(one) && isHealthy(facts(one))) ? 'served' : undefined
+      phase =
+        isThere && own.every((address) => network.isUp(address) && isHealthy(facts(address))) ? 'served' : undefined
     else if (phase === 'served' && !isThere) phase = 'left'
-    const responding = client.addresses.find((one) => facts(one).listing === 'listed' && !wasSilent(one))
+    const responding = client.addresses.find((address) => facts(address).listing === 'listed' && !wasSilent(address))
     if (phase === 'left' && responding !== undefined && !network.isUp(responding))
       world.rule(
         'C2 left',
@@ -136,8 +146,8 @@ export function noReturnJudge(wasSilent: (address: string) => boolean): SampleJu
 
 /** C4: a pool that was down while a later tier served gets no clients back. Nobody runs `windrose failback` here. */
 export function failbackJudge(): SampleJudge {
-  const served = new Set<Pool>()
-  const failed = new Set<Pool>()
+  const served = new Set<DrawnPool>()
+  const failed = new Set<DrawnPool>()
   return ({ world, server, client, answer, facts, breaks }) => {
     const { service, family } = client
     if (service.policy !== 'manual') return
@@ -145,23 +155,23 @@ export function failbackJudge(): SampleJudge {
     for (const [rank, pool] of pools.entries()) {
       const own = addressesOf(pool, family)
       const isDown = own.every(
-        (one) => facts(one).listing === 'listed' && ['down', 'never'].includes(facts(one).result!),
+        (address) => facts(address).listing === 'listed' && ['down', 'never'].includes(facts(address).result!),
       )
       const isWitness = world.network.reaches(server.member, OUTSIDE)
-      if (!isWitness || own.some((one) => facts(one).listing !== 'listed')) served.delete(pool)
+      if (!isWitness || own.some((address) => facts(address).listing !== 'listed')) served.delete(pool)
       else if (hasEnough(service, pool, family, facts)) served.add(pool)
       // With `same_site`, a site at which one family has failed is down for the other too.
-      const families = (one: Pool) =>
-        service.missingFamily === 'same_site' ? [family, ...one.addresses.map(familyOf)] : [family]
+      const families = (candidate: DrawnPool) =>
+        service.missingFamily === 'same_site' ? [family, ...candidate.addresses.map(familyOf)] : [family]
       const other = pools
         .slice(rank + 1)
-        .find((one) => families(one).every((each) => hasEnough(service, one, each, facts)))
+        .find((candidate) => families(candidate).every((each) => hasEnough(service, candidate, each, facts)))
       if (other === undefined) continue
-      const hasFallen = served.has(pool) && isDown && !own.some((one) => world.network.isUp(one))
-      const isReplaced = answer.some((one) => other.addresses.includes(one))
+      const hasFallen = served.has(pool) && isDown && !own.some((address) => world.network.isUp(address))
+      const isReplaced = answer.some((address) => other.addresses.includes(address))
       if (hasFallen && isReplaced && facts(pool.addresses[0]!).isDrained === false) failed.add(pool)
       if (!failed.has(pool)) continue
-      const isBack = own.some((one) => answer.includes(one))
+      const isBack = own.some((address) => answer.includes(address))
       const exception = pool.owner !== service.name && 'EC4'
       world.rule('C4', exception || (isBack ? breaks(`${pool.site} has failed, and ${other.site} is up`) : KEPT))
     }
@@ -186,7 +196,7 @@ export function lastResortJudge(): SampleJudge {
       // An empty answer for IPv6 may follow the site of IPv4, and a pool that manual failback holds is drained too.
       const exception =
         answer.length === 0 ? client.family === 'ipv6' && 'EC6' : client.service.policy === 'manual' && 'EC3'
-      const isKept = own.some((one) => answer.includes(one))
+      const isKept = own.some((address) => answer.includes(address))
       world.rule('C5', exception || (isKept ? KEPT : breaks(`${lapsed} is up, and only its lease has ended`)))
     }
   }

@@ -1,14 +1,14 @@
 import { BEAT_MS } from '@windrose/system'
-import { type Notice, noticesOf, openPages, RANK_MS, unreachedIn } from '../../evidence/notice.ts'
-import { formatTime } from '../../history.ts'
+import { type ArrivedNotice, noticesOf, openPages, RANK_MS, unreachedIn } from '../../evidence/notice.ts'
+import { formatTimelineTime } from '../../history.ts'
 import { broken, KEPT, type Ruling } from '../../ruling.ts'
 import type { FaultKind } from '../../world/faults.ts'
 import type { World } from '../../world/world.ts'
-import type { Harm } from './harms.ts'
+import type { ActualHarm } from './harms.ts'
 
 /** A2: each harm is paged in time, whatever else is open. */
-export function pageJudge(harms: readonly Harm[]): (world: World, isOver: boolean) => void {
-  const done = new Set<Harm>()
+export function pageJudge(harms: readonly ActualHarm[]): (world: World, isOver: boolean) => void {
+  const done = new Set<ActualHarm>()
   return (world, isOver) => {
     for (const harm of harms) {
       if (done.has(harm)) continue
@@ -25,7 +25,7 @@ const PAGE_MS = 30_000
 /** With the slowest check of the simulator, a server waits so long after a start or a repair. */
 const REPAIR_MS = 45_000
 
-function judgeHarm(world: World, harm: Harm): Ruling | 'pending' {
+function judgeHarm(world: World, harm: ActualHarm): Ruling | 'pending' {
   const { now } = world.timeline
   const notices = noticesOf(world)
   const pages = notices.filter((notice) => names(notice, harm))
@@ -37,19 +37,22 @@ function judgeHarm(world: World, harm: Harm): Ruling | 'pending' {
   if (open.some(({ kind }) => kind === 'isolated')) return KEPT
   if (harm.lastSeenAt < now) return now - harm.seenAt > PAGE_MS ? 'EA1' : 'EA2'
   if (now < deadlineOf(world, harm)) return 'pending'
-  return broken(`${harm.name} has been down since ${formatTime(harm.seenAt)}, and no page says so`)
+  return broken(`${harm.name} has been down since ${formatTimelineTime(harm.seenAt)}, and no page says so`)
 }
 
-function names(notice: Notice, { service, pool }: Harm): boolean {
+function names(notice: ArrivedNotice, { service, pool }: ActualHarm): boolean {
   const { kind, status, subject, incident, harms } = notice
   if ((kind !== 'site_down' && kind !== 'isolated') || status !== 'down') return false
-  if (pool === undefined) return harms.some((one) => one.service === service && one.kind === 'no_address')
+  if (pool === undefined) return harms.some((harm) => harm.service === service && harm.kind === 'no_address')
   if (kind === 'isolated') return unreachedIn(notice).includes(pool.site)
-  return subject === pool.site && incident.services.some((one) => one.service === service && one.now === undefined)
+  return (
+    subject === pool.site &&
+    incident.services.some((affected) => affected.service === service && affected.now === undefined)
+  )
 }
 
 /** EA1: a fault may keep the first senders from sending. A start or a repair makes all wait, but not beyond the deadline. */
-function deadlineOf({ network, layout, timeline }: World, { seenAt }: Harm): number {
+function deadlineOf({ network, layout, timeline }: World, { seenAt }: ActualHarm): number {
   const faults = network.episodes.filter(
     ({ fault: { kind }, to }) => kind !== 'dead' && kind !== 'sick' && to > seenAt - REPAIR_MS,
   )

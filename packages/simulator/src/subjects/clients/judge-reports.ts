@@ -1,7 +1,7 @@
 import type { IncidentReportBody, Output } from '@windrose/api'
-import type { Hearing } from '../../evidence/hearing.ts'
+import type { Connectivity } from '../../evidence/connectivity.ts'
 import { hadSeveralFaults } from '../../evidence/truth.ts'
-import { formatTime } from '../../history.ts'
+import { formatTimelineTime } from '../../history.ts'
 import type { SimulatedProcess } from '../../host/process.ts'
 import type { ServerMachine } from '../../host/server-machine.ts'
 import { OUTSIDE } from '../../layout.ts'
@@ -10,16 +10,16 @@ import { brokenBy, type Exception, type Line } from '../../ruling.ts'
 import type { FaultKind } from '../../world/faults.ts'
 import { call } from '../../world/user.ts'
 import type { World } from '../../world/world.ts'
-import type { Pool } from '../services/services.ts'
-import type { Harm, Harms } from './harms.ts'
-import type { Sample } from './sample.ts'
+import type { DrawnPool } from '../services/services.ts'
+import type { ActualHarm, Harms } from './harms.ts'
+import type { ClientSample } from './sample.ts'
 
 type Period = Pick<IncidentReportBody['services'][number]['outages'][number], 'began' | 'ended'> &
   Partial<Pick<IncidentReportBody['services'][number]['outages'][number], 'left'>>
 
 /** A client got a pool from `since`, and other pools `at` this time. */
 interface Departure {
-  readonly pool: Pool
+  readonly pool: DrawnPool
   readonly key: string
   readonly since: number
   readonly at: number
@@ -29,7 +29,7 @@ interface Departure {
 interface Answered {
   readonly process: SimulatedProcess | undefined
   /** By pool of the answer: since when this process has given it to the client without a break. */
-  readonly since: ReadonlyMap<Pool, number>
+  readonly since: ReadonlyMap<DrawnPool, number>
   /** When the client last had no working address at any site. */
   readonly allDownAt: number
 }
@@ -45,18 +45,18 @@ export class ReportJudge {
     this.#harms = harms
   }
 
-  readonly record = ({ world, server, client, answer }: Sample): void => {
+  readonly record = ({ world, server, client, answer }: ClientSample): void => {
     const key = `${server.name} ${client.site} ${client.family}`
-    const pools = client.pools.filter(({ addresses }) => addresses.some((one) => answer.includes(one)))
+    const pools = client.pools.filter(({ addresses }) => addresses.some((address) => answer.includes(address)))
     const { process } = server
     const at = world.timeline.now
     const last = this.#answered.get(key)
     const before = last?.process === process ? last?.since : undefined
-    const allDownAt = client.addresses.some((one) => world.network.isUp(one)) ? (last?.allDownAt ?? -NEVER) : at
+    const allDownAt = client.addresses.some((address) => world.network.isUp(address)) ? (last?.allDownAt ?? -NEVER) : at
     // EA4: a server that was cut off does not count for the time at which a site left.
     if (!world.network.reaches(server.member, OUTSIDE)) return void this.#answered.delete(key)
     for (const [pool, since] of before ?? [])
-      if (!pools.includes(pool) && answer.every((one) => world.network.isUp(one)) && answer.length > 0)
+      if (!pools.includes(pool) && answer.every((address) => world.network.isUp(address)) && answer.length > 0)
         this.#departures.push({ pool, key, since, at, allDownAt })
     this.#answered.set(key, {
       process,
@@ -65,7 +65,7 @@ export class ReportJudge {
     })
   }
 
-  async judge(world: World, hearing: Hearing, server: ServerMachine): Promise<void> {
+  async judge(world: World, hearing: Connectivity, server: ServerMachine): Promise<void> {
     const { network, timeline } = world
     const hasHad = (...kinds: FaultKind[]): boolean => network.episodes.some(({ fault }) => kinds.includes(fault.kind))
     const harms = this.#harms.all.filter(({ seenAt }) => seenAt < timeline.now - SHARED_MS)
@@ -93,28 +93,33 @@ export class ReportJudge {
     }
   }
 
-  #findWrongStart({ deadAt, seenAt, wellTimes }: Harm, spans: readonly Span[]): string | false {
+  #findWrongStart({ deadAt, seenAt, wellTimes }: ActualHarm, spans: readonly Span[]): string | false {
     const span = spanOf(spans, seenAt)
     return findGap(spans, deadAt ?? seenAt) || findWell(wellTimes, (span?.surelyFrom ?? NEVER) + EXACT_MS, seenAt)
   }
 
-  #findWrongEnd({ deadAt, lastDeadAt, seenAt, lastSeenAt, wellTimes }: Harm, spans: readonly Span[]): string | false {
+  #findWrongEnd(
+    { deadAt, lastDeadAt, seenAt, lastSeenAt, wellTimes }: ActualHarm,
+    spans: readonly Span[],
+  ): string | false {
     const span = spanOf(spans, seenAt)
     const lastAt = deadAt === undefined ? lastSeenAt : lastDeadAt
     return findGap(spans, lastAt) || findWell(wellTimes, seenAt, (span?.surelyTo ?? -NEVER) - EXACT_MS)
   }
 
-  #findLateClient({ pool, wellAt, seenAt }: Harm, spans: readonly Span[]): string | false {
+  #findLateClient({ pool, wellAt, seenAt }: ActualHarm, spans: readonly Span[]): string | false {
     // A server that was cut off may add its own outage, whose wide bounds overlap that of the others.
     const leftAt = Math.max(...covering(spans, seenAt).map((span) => span.leftAt))
     // `left` does not count a later return of the site: when all others are down too, or at a server that was down.
     // It may have left and returned between two samples.
     const own = this.#departures
-      .filter((one) => one.pool === pool && one.at > wellAt && one.at <= seenAt)
+      .filter((event) => event.pool === pool && event.at > wellAt && event.at <= seenAt)
       .filter(({ since, allDownAt }) => leftAt === -NEVER || (since <= leftAt + JUDGE_MS && allDownAt < leftAt))
-    const last = own.findLast((one) => one === own.find(({ key }) => key === one.key))
+    const last = own.findLast((event) => event === own.find(({ key }) => key === event.key))
     return (
-      last !== undefined && last.at > leftAt + EXACT_MS + JUDGE_MS && `${last.key} got it until ${formatTime(last.at)}`
+      last !== undefined &&
+      last.at > leftAt + EXACT_MS + JUDGE_MS &&
+      `${last.key} got it until ${formatTimelineTime(last.at)}`
     )
   }
 }
@@ -145,12 +150,12 @@ function spanOf(spans: readonly Span[], seenAt: number): Span | undefined {
 }
 
 function findGap(spans: readonly Span[], downAt: number): string | false {
-  return covering(spans, downAt).length === 0 && `it was down at ${formatTime(downAt)}`
+  return covering(spans, downAt).length === 0 && `it was down at ${formatTimelineTime(downAt)}`
 }
 
 function findWell(wellTimes: readonly number[], from: number, to: number): string | false {
   const wellAt = wellTimes.find((at) => at > from && at < to)
-  return wellAt !== undefined && `it was well at ${formatTime(wellAt)}`
+  return wellAt !== undefined && `it was well at ${formatTimelineTime(wellAt)}`
 }
 
 const NEVER = Number.POSITIVE_INFINITY
@@ -179,8 +184,8 @@ async function readPast(world: World, server: ServerMachine): Promise<Past | und
   return { reports, hasNotes: (list.notes ?? []).length > 0 }
 }
 
-function periodsOf(reports: readonly IncidentReportBody[], { service, pool }: Harm): readonly Period[] {
+function periodsOf(reports: readonly IncidentReportBody[], { service, pool }: ActualHarm): readonly Period[] {
   return reports
     .flatMap(({ site, services }) => (pool === undefined || site === pool.site ? services : []))
-    .flatMap((one): readonly Period[] => (one.service !== service ? [] : pool ? one.outages : one.unserved))
+    .flatMap((report): readonly Period[] => (report.service !== service ? [] : pool ? report.outages : report.unserved))
 }

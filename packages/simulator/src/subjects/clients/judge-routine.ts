@@ -3,19 +3,19 @@ import { WARM_MS } from '../../history.ts'
 import type { ServerMachine } from '../../host/server-machine.ts'
 import { broken, KEPT } from '../../ruling.ts'
 import type { World } from '../../world/world.ts'
-import { addressesOf, type Pool, preferenceOf, type Service } from '../services/services.ts'
-import type { Sample } from './sample.ts'
+import { addressesOf, type DrawnPool, type DrawnService, preferenceOf } from '../services/services.ts'
+import type { ClientSample } from './sample.ts'
 import { type Facts, isHealthy, isServing, isSound } from './truth.ts'
 
 /** C3: a pool that has always had enough endpoints up keeps its clients, and is in no notice. */
 export class RoutineJudge {
-  readonly #service: Service
+  readonly #service: DrawnService
   /** The pools that all servers have surely seen with enough up, and those that some server may have seen fail. */
-  readonly #ready = new Set<Pool>()
-  readonly #doubted = new Set<Pool>()
+  readonly #ready = new Set<DrawnPool>()
+  readonly #doubted = new Set<DrawnPool>()
   #notices = 0
 
-  constructor(service: Service) {
+  constructor(service: DrawnService) {
     this.#service = service
   }
 
@@ -23,7 +23,7 @@ export class RoutineJudge {
   observe(world: World, factsAt: (server: ServerMachine) => Facts): void {
     const { timeline, servers, outside } = world
     const views = servers.filter(({ process }) => process?.isAlive).map(factsAt)
-    for (const pool of this.#service.pools.filter((one) => !this.#doubted.has(one))) {
+    for (const pool of this.#service.pools.filter((candidate) => !this.#doubted.has(candidate))) {
       if (views.every((facts) => isServing(this.#service, pool, facts, isHealthy))) this.#ready.add(pool)
       else if (timeline.now >= WARM_MS && !views.every((facts) => isServing(this.#service, pool, facts, isSound)))
         this.#doubted.add(pool)
@@ -39,7 +39,7 @@ export class RoutineJudge {
     this.#notices = outside.notices.length
   }
 
-  readonly judge = ({ world, client, answer, facts, breaks }: Sample): void => {
+  readonly judge = ({ world, client, answer, facts, breaks }: ClientSample): void => {
     const [usual] = preferenceOf(client)
     const own = usual === undefined ? [] : addressesOf(usual, client.family)
     if (own.length === 0 || !isServing(this.#service, usual!, facts, isHealthy)) return
@@ -48,7 +48,7 @@ export class RoutineJudge {
     world.rule('C3', exception || (isKept ? KEPT : breaks(`${usual!.site} has always had enough up`)))
   }
 
-  #isSteady(pool: Pool): boolean {
+  #isSteady(pool: DrawnPool): boolean {
     return this.#ready.has(pool) && !this.#doubted.has(pool)
   }
 }

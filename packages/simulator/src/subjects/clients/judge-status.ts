@@ -2,11 +2,11 @@ import type { StatusBody } from '@windrose/api'
 import { OUTSIDE } from '../../layout.ts'
 import { KEPT, type Ruling } from '../../ruling.ts'
 import { addressesOf } from '../services/services.ts'
-import { findHealthy, type Sample, type SampleJudge } from './sample.ts'
+import { type ClientSample, findHealthy, type SampleJudge } from './sample.ts'
 import { isDead, isOut, isUnconfirmed } from './truth.ts'
 
 /** A1, and its converse: no error names a client that has a healthy address. */
-export function statusJudge(readProblems: (sample: Sample) => Promise<StatusBody['problems']>): SampleJudge {
+export function statusJudge(readProblems: (sample: ClientSample) => Promise<StatusBody['problems']>): SampleJudge {
   let known: { readonly state: State; readonly since: number } | undefined
   let servedAt = Number.NEGATIVE_INFINITY
   return async (sample) => {
@@ -26,7 +26,7 @@ export function statusJudge(readProblems: (sample: Sample) => Promise<StatusBody
   }
 }
 
-function judgeProblems({ client, breaks }: Sample, state: State, problems: StatusBody['problems']): Ruling {
+function judgeProblems({ client, breaks }: ClientSample, state: State, problems: StatusBody['problems']): Ruling {
   const { service, family, area } = client
   const subjects = ['', family === 'ipv4' ? ' over IPv4' : ' over IPv6'].flatMap((over) =>
     ['', ` in ${area}`].map((where) => `${service.name}${over}${where}`),
@@ -43,7 +43,7 @@ function judgeProblems({ client, breaks }: Sample, state: State, problems: Statu
 /** `lacking`: it gets the other family, and needs none of its own. */
 type State = 'served' | 'unserved' | 'unconfirmed' | 'lacking' | 'open'
 
-function stateOf(sample: Sample): State {
+function stateOf(sample: ClientSample): State {
   const { answer, facts } = sample
   const { service, pools, addresses, family } = sample.client
   if (findHealthy(sample) !== undefined) return 'served'
@@ -64,7 +64,7 @@ function stateOf(sample: Sample): State {
 }
 
 /** An outage of endpoints that were up is reported at once. Other clients may wait for a first verdict, or for a stale one. */
-function waitMs({ client, facts }: Sample, state: State): number {
+function waitMs({ client, facts }: ClientSample, state: State): number {
   const all = client.addresses.map(facts)
   const hasFallen = all.every(isOut) && all.some(({ listing, result }) => listing === 'listed' && result === 'down')
   return state === 'unserved' && hasFallen ? 0 : UNSERVED_MS

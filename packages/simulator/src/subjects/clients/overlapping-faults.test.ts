@@ -1,4 +1,4 @@
-import { Coverage } from '../../coverage.ts'
+import { PromiseCoverage } from '../../coverage.ts'
 import { noticesOf } from '../../evidence/notice.ts'
 import { faultStep, WARM_MS } from '../../history.ts'
 import { layoutOf } from '../../layout.ts'
@@ -16,7 +16,7 @@ test.each([3, 4, 5, 6])(
       spell([AMS], 'off', 1),
       spell([ORD], 'erring', 1 + afterS),
     ])
-    const coverage = new Coverage()
+    const coverage = new PromiseCoverage()
     expect((await play(history, undefined, coverage)).breach).toBeUndefined()
     expect(coverage.judged('C2 left')).toBeGreaterThan(20)
   },

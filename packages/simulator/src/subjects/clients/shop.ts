@@ -1,9 +1,9 @@
-import { beginHistory, type History, type Step, WARM_MS } from '../../history.ts'
-import { type Layout, layoutOf } from '../../layout.ts'
-import type { Condition } from '../../world/origins.ts'
-import type { Owner } from '../services/owner.ts'
+import { beginHistory, type HistoryStep, type SimulatedHistory, WARM_MS } from '../../history.ts'
+import { type FleetLayout, layoutOf } from '../../layout.ts'
+import type { OriginCondition } from '../../world/origins.ts'
+import type { EndpointOwner } from '../services/owner.ts'
 import { spellStep } from '../services/routine.ts'
-import type { Pool, Service } from '../services/services.ts'
+import type { DrawnPool, DrawnService } from '../services/services.ts'
 import { addService } from './clients.ts'
 
 /*
@@ -15,33 +15,33 @@ export const AMS = '10.1.1.1'
 /** The address of the shop's machine at the second site. */
 export const ORD = '10.2.1.1'
 /** A fence that keeps the clients of the first site there. */
-export const FENCE: Service['fence'] = { clients: 'ams', sites: ['ams'] }
+export const FENCE: DrawnService['fence'] = { clients: 'ams', sites: ['ams'] }
 
 /** What differs from two servers, and a failover between two fixed addresses. */
-export interface ShopKeys extends Partial<Service> {
-  readonly ams?: Partial<Pool>
-  readonly ord?: Partial<Pool>
-  readonly layout?: Layout
+export interface ShopKeys extends Partial<DrawnService> {
+  readonly ams?: Partial<DrawnPool>
+  readonly ord?: Partial<DrawnPool>
+  readonly layout?: FleetLayout
 }
 
 export interface Shop {
-  readonly history: History
-  readonly service: Service
-  readonly owners: readonly Owner[]
+  readonly history: SimulatedHistory
+  readonly service: DrawnService
+  readonly owners: readonly EndpointOwner[]
 }
 
 /** A history under the judges of clients, which ends with its busy time. */
 export function shopHistory(
   { ams, ord, layout = layoutOf(['ams', 'ord']), ...keys }: ShopKeys,
   busyMs: number,
-  write: (shop: Shop) => readonly Step[] | undefined,
-): History {
+  write: (shop: Shop) => readonly HistoryStep[] | undefined,
+): SimulatedHistory {
   const history = beginHistory(1, { ...layout, isSigned: false, hasDownAfter: true }, busyMs)
-  const pools: Pool[] = [
+  const pools: DrawnPool[] = [
     { owner: 'shop', site: 'ams', addresses: [AMS], feed: 'file', ...ams },
     { owner: 'shop', site: 'ord', addresses: [ORD], feed: 'file', ...ord },
   ]
-  const service: Service = {
+  const service: DrawnService = {
     name: 'shop',
     pools,
     policy: 'failover',
@@ -57,6 +57,11 @@ export function shopHistory(
 }
 
 /** The times are in seconds, from the end of the warm-up. */
-export function spell(addresses: readonly string[], condition: Condition, afterS: number, forS = 1000): Step {
+export function spell(
+  addresses: readonly string[],
+  condition: OriginCondition,
+  afterS: number,
+  forS = 1000,
+): HistoryStep {
   return spellStep({ addresses, condition, atMs: WARM_MS + afterS * 1000, forMs: forS * 1000 })
 }

@@ -1,64 +1,64 @@
 import { BEAT_MS, SILENCE_MS } from '@windrose/system'
+import type { SourceMoment } from '../../evidence/connectivity.ts'
 import type { Contacts } from '../../evidence/contacts.ts'
-import type { Moment } from '../../evidence/hearing.ts'
 import { WARM_MS } from '../../history.ts'
-import type { Machine } from '../../host/machine.ts'
+import type { SimulatedMachine } from '../../host/machine.ts'
 import type { SimulatedProcess } from '../../host/process.ts'
 import type { ServerMachine } from '../../host/server-machine.ts'
 import { OUTSIDE } from '../../layout.ts'
 import type { KnownPool } from '../../world/outside.ts'
 import type { Family } from '../../world/user.ts'
 import type { World } from '../../world/world.ts'
-import type { Listing, Owner } from '../services/owner.ts'
+import type { EndpointOwner, Listing } from '../services/owner.ts'
 import { joinResults, type Pusher, type PushResult } from '../services/pusher.ts'
-import { addressesOf, CHECKS, familyOf, type Pool, type Service } from '../services/services.ts'
+import { addressesOf, CHECKS, type DrawnPool, type DrawnService, familyOf } from '../services/services.ts'
 import { HEARD_MS, Votes } from '../services/votes.ts'
 
 /** What a server must know of an endpoint by now. A field is undefined if the server may believe one thing or another. */
-export interface Fact {
+export interface EndpointFact {
   readonly listing: Listing | undefined
   readonly result: PushResult | undefined
   readonly isDrained: boolean | undefined
 }
 
 /** By address. */
-export type Facts = (address: string) => Fact
+export type Facts = (address: string) => EndpointFact
 
 /** Whether a server must count an endpoint as healthy. */
-export function isHealthy({ listing, result }: Fact): boolean {
+export function isHealthy({ listing, result }: EndpointFact): boolean {
   return listing === 'listed' && result === 'up'
 }
 
 /** Up or unconfirmed. Either ranks above every dead endpoint. */
-export function isWell(result: Fact['result']): boolean {
+export function isWell(result: EndpointFact['result']): boolean {
   return result === 'up' || result === 'sound'
 }
 
-export function isSound({ listing, result }: Fact): boolean {
+export function isSound({ listing, result }: EndpointFact): boolean {
   return listing === 'listed' && isWell(result)
 }
 
-export function isDead({ result }: Fact): boolean {
+export function isDead({ result }: EndpointFact): boolean {
   return result === 'disputed' || result === 'down' || result === 'never'
 }
 
 /** Nobody says that it is up, but it need not be down. */
-export function isUnconfirmed({ result }: Fact): boolean {
+export function isUnconfirmed({ result }: EndpointFact): boolean {
   return result === 'expired' || result === 'stranded'
 }
 
 /** It cannot be a client's healthy address. */
-export function isOut(fact: Fact): boolean {
+export function isOut(fact: EndpointFact): boolean {
   return fact.listing === 'removed' || isDead(fact)
 }
 
 /** Whether a pool surely has enough endpoints of a family up for `panic` and `min_healthy`. */
 export function hasEnough(
-  { panic }: Service,
-  pool: Pool,
+  { panic }: DrawnService,
+  pool: DrawnPool,
   family: Family,
   facts: Facts,
-  isUp: (fact: Fact) => boolean = isHealthy,
+  isUp: (fact: EndpointFact) => boolean = isHealthy,
 ): boolean {
   const all = addressesOf(pool, family).map(facts)
   const counting = all.filter(({ listing, result }) => listing !== 'removed' && result !== 'never')
@@ -66,14 +66,19 @@ export function hasEnough(
 }
 
 /** Whether a pool is surely not drained by its team, and has enough endpoints up in each of its families. */
-export function isServing(service: Service, pool: Pool, facts: Facts, isUp: (fact: Fact) => boolean): boolean {
+export function isServing(
+  service: DrawnService,
+  pool: DrawnPool,
+  facts: Facts,
+  isUp: (fact: EndpointFact) => boolean,
+): boolean {
   if (facts(pool.addresses[0]!).isDrained !== false) return false
   return [...new Set(pool.addresses.map(familyOf))].every((family) => hasEnough(service, pool, family, facts, isUp))
 }
 
 /** The callers of one service. */
 export interface Callers {
-  readonly owners: ReadonlyMap<Pool, Owner>
+  readonly owners: ReadonlyMap<DrawnPool, EndpointOwner>
   /** By address, one for each receiver. Empty unless the service has a push check. */
   readonly pushers: ReadonlyMap<string, readonly Pusher[]>
 }
@@ -82,27 +87,29 @@ export interface Callers {
 export class Truth {
   readonly votes: Votes
   readonly #contacts: Contacts
-  readonly #service: Service
+  readonly #service: DrawnService
   readonly #callers: Callers
   /** By process and address: since when the process has surely had the endpoint. */
   readonly #listedSince = new Map<SimulatedProcess | undefined, Map<string, number>>()
-  readonly #facts = new Map<ServerMachine, ReadonlyMap<string, Fact>>()
+  readonly #facts = new Map<ServerMachine, ReadonlyMap<string, EndpointFact>>()
   /** When a server last reached nothing outside. */
   readonly #cutAt = new Map<ServerMachine, number>()
   /** By server and address: when callers had last taken it away for sure, and when possibly. */
   readonly #withdrawnAt = new Map<string, number>()
   readonly #doubtedAt = new Map<string, number>()
 
-  constructor(service: Service, callers: Callers, contacts: Contacts) {
+  constructor(service: DrawnService, callers: Callers, contacts: Contacts) {
     this.#contacts = contacts
-    const timings = service.pools.flatMap((pool) => pool.addresses.map((one) => [one, CHECKS[service.check]] as const))
+    const timings = service.pools.flatMap((pool) =>
+      pool.addresses.map((address) => [address, CHECKS[service.check]] as const),
+    )
     this.votes = new Votes(new Map(timings), this.#contacts, service.hasGrayKeys === true)
     this.#service = service
     this.#callers = callers
   }
 
   /** Call it twice a second. */
-  observe(moment: Moment): void {
+  observe(moment: SourceMoment): void {
     const { world } = moment
     for (const owner of this.#callers.owners.values()) owner.observe(moment)
     this.votes.observe(world, (machine, address) => this.#isProbed(world, machine, address))
@@ -124,7 +131,7 @@ export class Truth {
   }
 
   /** An agent probes what the servers that it hears want. */
-  #isProbed({ servers }: World, machine: Machine, address: string): boolean {
+  #isProbed({ servers }: World, machine: SimulatedMachine, address: string): boolean {
     return servers.some((server) => {
       if (server !== machine && machine.member.role === 'server') return false
       const isHeard = this.#contacts.between(server, machine).unsureMs === 0
@@ -135,10 +142,10 @@ export class Truth {
     })
   }
 
-  #findFacts(world: World, server: ServerMachine): ReadonlyMap<string, Fact> {
+  #findFacts(world: World, server: ServerMachine): ReadonlyMap<string, EndpointFact> {
     const { now } = world.timeline
     const listedSince = this.#listedSince.getOrInsertComputed(server.process, () => new Map<string, number>())
-    const facts = new Map<string, Fact>()
+    const facts = new Map<string, EndpointFact>()
     for (const [pool, owner] of this.#callers.owners) {
       for (const address of pool.addresses) {
         const listing = owner.listingAt(world, server, address)
@@ -160,10 +167,10 @@ export class Truth {
     return facts
   }
 
-  #resultAt(world: World, server: ServerMachine, address: string, listedMs: number): Fact['result'] {
+  #resultAt(world: World, server: ServerMachine, address: string, listedMs: number): EndpointFact['result'] {
     const pushers = this.#callers.pushers.get(address)
     const result = pushers
-      ? joinResults(pushers.map((one) => one.resultAt(world, server, this.#contacts, listedMs)))
+      ? joinResults(pushers.map((pusher) => pusher.resultAt(world, server, this.#contacts, listedMs)))
       : this.votes.resultAt(server, address)
     // EC1: a server that was cut off may only have missed the next push.
     const wasCut = world.timeline.now - (this.#cutAt.get(server) ?? Number.NEGATIVE_INFINITY) < AFTER_CUT_MS

@@ -1,6 +1,6 @@
-import type { Draw } from '../../draw.ts'
 import { WARM_MS } from '../../history.ts'
 import { JUDGE_MS } from '../../play.ts'
+import type { RandomStream } from '../../random-stream.ts'
 import { askWithTtl } from '../../world/user.ts'
 import type { World } from '../../world/world.ts'
 import type { InitService } from './init-fleet.ts'
@@ -34,7 +34,7 @@ export class Crowd {
   readonly #name: string
   readonly #addresses: readonly string[]
   readonly #surge: Surge
-  readonly #draw: Draw
+  readonly #draw: RandomStream
   readonly #caches: readonly Cache[][]
   readonly #steered: Fate = { overloads: [], failed: [] }
   readonly #fixed: Fate = { overloads: [], failed: [] }
@@ -42,7 +42,7 @@ export class Crowd {
   #usual: readonly number[] = []
   #kept: readonly number[] = []
 
-  constructor({ name, pools }: InitService, surge: Surge, draw: Draw) {
+  constructor({ name, pools }: InitService, surge: Surge, draw: RandomStream) {
     this.#name = name
     this.#addresses = pools.flat()
     this.#surge = surge
@@ -142,12 +142,12 @@ interface Fate {
 }
 
 /** The chance that at least one of two independent failures happens. */
-function either(one = 0, other = 0): number {
-  return 1 - (1 - one) * (1 - other)
+function either(a = 0, b = 0): number {
+  return 1 - (1 - a) * (1 - b)
 }
 
 function sum(values: readonly number[]): number {
-  return values.reduce((total, one) => total + one, 0)
+  return values.reduce((total, value) => total + value, 0)
 }
 
 /** Each has a network of its own, because steering moves a part of the clients by their networks. */

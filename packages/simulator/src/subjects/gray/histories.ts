@@ -1,6 +1,6 @@
-import { Draw } from '../../draw.ts'
 import { SETTLE_ALL_MS } from '../../evidence/truth.ts'
-import { faultStep, type History, type Step, WARM_MS } from '../../history.ts'
+import { faultStep, type HistoryStep, type SimulatedHistory, WARM_MS } from '../../history.ts'
+import { RandomStream } from '../../random-stream.ts'
 import type { Fault } from '../../world/faults.ts'
 import type { GrayFailure } from '../../world/gray-failure.ts'
 import { crashStep } from '../health/steps.ts'
@@ -11,11 +11,11 @@ import { judgeBurst } from './judge-burst.ts'
 import { judgeApart, judgeLesserFault, judgeSharing, ROUNDS_MS } from './judge-overload.ts'
 import { type GrayService, UnreliableJudge } from './judge-unreliable.ts'
 import { judgeVantages } from './judge-vantages.ts'
-import { addSurge, COINCIDENCES, fire, type Scene, SURGES } from './surges.ts'
+import { addSurge, COINCIDENCES, fire, SURGES, type SurgeScene } from './surges.ts'
 
 /** What can happen to a service, by name. Each lasts for `forMs`. */
 const PLOTS: Readonly<
-  Record<PlotName, (service: GrayService, failure: GrayFailure, forMs: number) => readonly Step[]>
+  Record<PlotName, (service: GrayService, failure: GrayFailure, forMs: number) => readonly HistoryStep[]>
 > = {
   'bad pool': ({ pools }, failure, forMs) => [grayStep(pools[0]!, failure, WARM_MS, forMs)],
   'bad machine': ({ pools }, failure, forMs) => [grayStep(pools[0]!.slice(0, 1), failure, WARM_MS, forMs)],
@@ -46,7 +46,7 @@ export interface GrayKeys
 }
 
 /** Adds a service that goes through a plot during the busy time, under the judge of C8. */
-export function addGray(history: History, keys: GrayKeys): History {
+export function addGray(history: SimulatedHistory, keys: GrayKeys): SimulatedHistory {
   const { plot, failure = { effect: 'errors', share: 0.3 }, intervalMs = 1000, avoids = true, isSpared = false } = keys
   const check = {
     interval: `${intervalMs}ms`,
@@ -64,7 +64,7 @@ export function addGray(history: History, keys: GrayKeys): History {
 }
 
 /** If they were avoided too, their rank alone would keep the clients of the first pool away from them. */
-function onlyNoteLaterPools({ settings, layout }: History, { name, pools }: GrayService): void {
+function onlyNoteLaterPools({ settings, layout }: SimulatedHistory, { name, pools }: GrayService): void {
   const written = settings.services[name] as { pools: Record<string, object> }
   settings.checks[`${name}-noted`] = { ...settings.checks[name], when_unreliable: 'note' }
   for (const [i, addresses] of [...pools.entries()].slice(1))
@@ -72,8 +72,8 @@ function onlyNoteLaterPools({ settings, layout }: History, { name, pools }: Gray
 }
 
 /** C8 with the default check: three services half work for five minutes, and a server may crash meanwhile. */
-export function grayHistory(seed: number): History {
-  const draw = new Draw(seed)
+export function grayHistory(seed: number): SimulatedHistory {
+  const draw = new RandomStream(seed)
   const manual = draw.fork('manual')
   const history = initFleet(seed, 300_000)
   for (const plot of ['bad pool' as const, ...draw.some(Object.keys(PLOTS) as PlotName[], 2)]) {
@@ -102,7 +102,10 @@ const FAILURES: readonly GrayFailure[] = [
 ]
 
 /** C8: five services fail most of their requests for ten seconds. Three have `failback: manual`, and ask for `avoid`. */
-export function burstHistory(seed: number, areManual: readonly boolean[] = [false, false, true, true, true]): History {
+export function burstHistory(
+  seed: number,
+  areManual: readonly boolean[] = [false, false, true, true, true],
+): SimulatedHistory {
   const history = initFleet(seed, 60_000)
   for (const isManual of areManual) {
     const policy = [{ failover: { failback: isManual ? 'manual' : 'auto' } }]
@@ -114,9 +117,9 @@ export function burstHistory(seed: number, areManual: readonly boolean[] = [fals
 }
 
 /** C11: one crowd that its pools can share, and three that they must not. A `chosen` one is played only until they first share. */
-export function overloadHistory(seed: number, chosen?: Scene): History {
-  const draw = new Draw(seed)
-  const scene = chosen ?? draw.pick<Scene>([...Object.values(SURGES), fire(1.7)])
+export function overloadHistory(seed: number, chosen?: SurgeScene): SimulatedHistory {
+  const draw = new RandomStream(seed)
+  const scene = chosen ?? draw.pick<SurgeScene>([...Object.values(SURGES), fire(1.7)])
   const history = initFleet(seed, 0)
   const shared = addSurge(history, scene)
   const tiers = addSurge(history, draw.pick([SURGES['2 sites shed']!, SURGES['2 sites collapse']!]), {
@@ -134,7 +137,7 @@ export function overloadHistory(seed: number, chosen?: Scene): History {
 }
 
 /** C9: three services behind firewalls. Their checks name no vantages, all, and `some`. */
-export function behindFirewalls(seed: number, firewalls: readonly Fault[], some: readonly string[]): History {
+export function behindFirewalls(seed: number, firewalls: readonly Fault[], some: readonly string[]): SimulatedHistory {
   const history = initFleet(seed, 0)
   history.settings.vantages = history.settings.sites
   for (const vantages of [undefined, 'all', some] as const) {
@@ -145,8 +148,8 @@ export function behindFirewalls(seed: number, firewalls: readonly Fault[], some:
 }
 
 /** The same with drawn firewalls and vantages. */
-export function firewallHistory(seed: number): History {
-  const draw = new Draw(seed)
+export function firewallHistory(seed: number): SimulatedHistory {
+  const draw = new RandomStream(seed)
   const sites = ['ams', 'ord', 'sin']
   const firewalls = sites.flatMap((at, i): Fault[] => [
     { kind: 'private', at },

@@ -1,11 +1,15 @@
 import { RENEWALS_PER_SECOND } from '@windrose/health'
-import { beginHistory, type History, type Step } from '../../history.ts'
+import { beginHistory, type HistoryStep, type SimulatedHistory } from '../../history.ts'
 import { addressAt, layoutOf } from '../../layout.ts'
 import { DEFAULT_KEYS } from '../../world/configuration.ts'
 import { formatGrayFailure, type GrayFailure } from '../../world/gray-failure.ts'
 
 /** A server at each of three sites. Their checks get `down_after`, and they renew connections at the real rate. */
-export function initFleet(seed: number, busyMs: number, sites: readonly string[] = ['ams', 'ord', 'sin']): History {
+export function initFleet(
+  seed: number,
+  busyMs: number,
+  sites: readonly string[] = ['ams', 'ord', 'sin'],
+): SimulatedHistory {
   const layout = layoutOf(sites, { stores: ['cloud'], isSigned: false })
   const history = beginHistory(seed, { ...layout, hasDownAfter: true }, busyMs)
   history.preparations.push(({ network }) => Object.assign(network, { renewalsPerSecond: RENEWALS_PER_SECOND }))
@@ -29,7 +33,7 @@ export interface InitKeys {
 
 /** Adds a service with its own copy of a check without tuning keys, since a prober draws conclusions within a check. */
 export function addInitService(
-  { layout, settings }: History,
+  { layout, settings }: SimulatedHistory,
   { policy = 'nearest', sizes = layout.sites.map(() => 1), check }: InitKeys = {},
 ): InitService {
   const subnet = 1 + Object.keys(settings.services).length
@@ -48,7 +52,12 @@ export function addInitService(
 }
 
 /** Without `forMs` the failure lasts until the end. */
-export function grayStep(addresses: readonly string[], failure: GrayFailure, atMs: number, forMs?: number): Step {
+export function grayStep(
+  addresses: readonly string[],
+  failure: GrayFailure,
+  atMs: number,
+  forMs?: number,
+): HistoryStep {
   return {
     atMs,
     text: `${addresses.join(' ')}: ${formatGrayFailure(failure)}`,

@@ -15,7 +15,7 @@ export function judgeSharing(world: World, { name, crowd }: InitService & { read
     brokenBy(failed > FAILED_MAX && `${Math.round(100 * failed)} % of the requests to ${name} still fail`),
   )
   if (sinceMs === ROUNDS_MS[0]) return
-  const isAdvised = noticesOf(world).some((one) => namesService(one, name) && one.text.includes('"capacity"'))
+  const isAdvised = noticesOf(world).some((notice) => namesService(notice, name) && notice.text.includes('"capacity"'))
   world.rule('C11 page', brokenBy(!isAdvised && `no page recommends a capacity for ${name}`))
 }
 
@@ -23,7 +23,7 @@ export function judgeSharing(world: World, { name, crowd }: InitService & { read
 export function judgeApart(world: World, { name, pools }: InitService): void {
   for (const server of world.servers) {
     const addresses = [...new Set(askNetworks(world, server, name).flat())]
-    const isMixed = pools.filter((pool) => pool.some((one) => addresses.includes(one))).length > 1
+    const isMixed = pools.filter((pool) => pool.some((address) => addresses.includes(address))).length > 1
     world.rule('C11 apart', brokenBy(isMixed && `${server.name} answers ${name} with [${addresses.join(' ')}]`))
   }
 }

@@ -1,7 +1,7 @@
 import type { StatusBody } from '@windrose/api'
 import { statusHeadline } from '@windrose/messages'
-import { type Notice, namesService, noticesOf, openPages, PAGED_MS } from '../../evidence/notice.ts'
-import { HEARD_MS, RETURN_MS, returnMs, statusOf } from '../../evidence/truth.ts'
+import { type ArrivedNotice, namesService, noticesOf, openPages, PAGED_MS } from '../../evidence/notice.ts'
+import { HEARD_MS, RETURN_MS, readServerStatus, returnMs } from '../../evidence/truth.ts'
 import { WARM_MS } from '../../history.ts'
 import type { ServerMachine } from '../../host/server-machine.ts'
 import { broken, brokenBy, KEPT, type Line } from '../../ruling.ts'
@@ -59,7 +59,7 @@ export class UnreliableJudge {
     const isUnreliable = this.#isUnreliable(world)
     for (const server of servers) {
       if (isUnreliable === undefined) world.rule('C8 status', 'EC1')
-      else this.#judgeStatus(world, server, (await statusOf(world, server))!, isUnreliable)
+      else this.#judgeStatus(world, server, (await readServerStatus(world, server))!, isUnreliable)
     }
     this.#judgePages(world)
   }
@@ -67,7 +67,7 @@ export class UnreliableJudge {
   #observe({ network, layout, timeline: { now } }: World): void {
     const { pools, intervalMs } = this.#service
     const isMost = (some: readonly unknown[], all: readonly unknown[]): boolean => 2 * some.length > all.length
-    const witnessesOf = (address: string) => layout.servers.filter((one) => network.grayFailureFor(one, address))
+    const witnessesOf = (address: string) => layout.servers.filter((server) => network.grayFailureFor(server, address))
     for (const [i, addresses] of pools.entries()) {
       const failing = addresses.filter((address) => isMost(witnessesOf(address), layout.servers))
       for (const address of failing) {
@@ -92,26 +92,28 @@ export class UnreliableJudge {
     const { name, pools, avoids, isSpared } = this.#service
     const { now } = world.timeline
     const [own, ...others] = this.#stretches
-    const isAway = !addresses.some((one) => pools[0]!.includes(one))
+    const isAway = !addresses.some((address) => pools[0]!.includes(address))
     const gives = `${server.name} answers ${name} with [${addresses.join(' ')}], although`
     const isUnreliable = this.#isUnreliable(world)
     // Several failures in a row are a fall, after which the pool may flap.
     const mayFlap =
       own !== undefined &&
       now <= own.to + RETURN_MS &&
-      pools[0]!.some((one) => world.calledDown.has(`${name}/${world.layout.sites[0]}/${one}`))
+      pools[0]!.some((address) => world.calledDown.has(`${name}/${world.layout.sites[0]}/${address}`))
     const mustStay = (line: Line, why: string): void =>
       world.rule(line, isAway && mayFlap ? 'EC3' : brokenBy(isAway && `${gives} ${why}`))
-    const bad = addresses.find((one) => this.#machines.get(one)?.to === now && now >= this.#machines.get(one)!.knownAt)
+    const bad = addresses.find(
+      (address) => this.#machines.get(address)?.to === now && now >= this.#machines.get(address)!.knownAt,
+    )
     if (own === undefined && avoids && this.#machines.size > 0)
       world.rule('C8 machine', brokenBy(bad && `${gives} ${bad} is unreliable, and its neighbours are clean`))
     if (isSpared) this.#judgeSpared(world, server, isAway, gives)
     else if (own === undefined) mustStay('C8 stays', 'its first pool is reliable')
     else if (!avoids) mustStay('C8 stays', 'its check asks only for a note')
     else if (isUnreliable === false) mustStay('C8 returns', 'its first pool has long been repaired')
-    else if (others.every((one) => one?.to === now && one.from < own.from))
+    else if (others.every((stretch) => stretch?.to === now && stretch.from < own.from))
       mustStay('C8 stays', 'no other pool was clean')
-    else if (own.to === now && others.every((one) => one === undefined))
+    else if (own.to === now && others.every((stretch) => stretch === undefined))
       world.rule(
         'C8 leaves',
         isUnreliable ? brokenBy(!isAway && `${gives} it is unreliable, and the others are clean`) : 'EC1',
@@ -121,9 +123,9 @@ export class UnreliableJudge {
   /** Only a fall begins a manual failover, and nothing ends it. */
   #judgeSpared(world: World, { name: server }: ServerMachine, isAway: boolean, gives: string): void {
     const { name, pools } = this.#service
-    const hasFallen = pools[0]!.some((one) => world.calledDown.has(`${name}/${world.layout.sites[0]}/${one}`))
+    const hasFallen = pools[0]!.some((address) => world.calledDown.has(`${name}/${world.layout.sites[0]}/${address}`))
     const hasReturned =
-      !isAway && this.#movers.has(server) && this.#stretches.slice(1).every((one) => one === undefined)
+      !isAway && this.#movers.has(server) && this.#stretches.slice(1).every((stretch) => stretch === undefined)
     world.rule('C8 manual', brokenBy(isAway && !hasFallen && `${gives} its first pool was never down`))
     world.rule('C8 manual', brokenBy(hasReturned && `${gives} nobody has asked for a failback`))
     if (isAway) this.#movers.add(server)
@@ -152,13 +154,13 @@ export class UnreliableJudge {
 
   #judgePages(world: World): void {
     const { name, avoids } = this.#service
-    const names = (notice: Notice): boolean => namesService(notice, name)
-    const isClean = this.#stretches.every((one) => one === undefined)
+    const names = (notice: ArrivedNotice): boolean => namesService(notice, name)
+    const isClean = this.#stretches.every((stretch) => stretch === undefined)
     if (isClean || !avoids) {
       // A9: without the key a bad machine stays in the answers, so its users keep failing.
-      const isFalse = ({ kind }: Notice): boolean =>
+      const isFalse = ({ kind }: ArrivedNotice): boolean =>
         kind === 'requests_failing' ? avoids || this.#machines.size === 0 : isClean || kind === 'pool_unreliable'
-      const page = noticesOf(world).find((one) => names(one) && isFalse(one))
+      const page = noticesOf(world).find((notice) => names(notice) && isFalse(notice))
       world.rule('C8 pages', brokenBy(page && `${name} needs no page, but ${page.from.name} sends "${page.text}"`))
     } else if (this.#isUnreliable(world, PAGED_MS)) {
       const open = openPages(world)

@@ -1,4 +1,4 @@
-import { quietMs, SETTLE_ALL_MS, statusOf } from '../../evidence/truth.ts'
+import { quietMs, readServerStatus, SETTLE_ALL_MS } from '../../evidence/truth.ts'
 import { brokenBy } from '../../ruling.ts'
 import { ask } from '../../world/user.ts'
 import type { World } from '../../world/world.ts'
@@ -17,10 +17,10 @@ export async function judgeVantages(
   if (timeline.now % EVERY_MS !== 0 || quietMs(world) < SETTLE_ALL_MS) return
   const voters = layout.servers.filter(({ site }) => named?.includes(site) ?? true)
   const shareAt = (address: string): number =>
-    voters.filter((one) => network.probe(one, address) === 'success').length / voters.length
+    voters.filter((voter) => network.probe(voter, address) === 'success').length / voters.length
   const reached = pools.flat().filter((address) => shareAt(address) > 0.5)
   for (const server of world.servers) {
-    const notes = named === undefined ? ((await statusOf(world, server))!.notes ?? []) : []
+    const notes = named === undefined ? ((await readServerStatus(world, server))!.notes ?? []) : []
     for (const [i, address] of pools.flat().entries()) {
       const isAnswered = ask(world, server, name, layout.sites[i])!.addresses.includes(address)
       const gives = `${server.name} ${isAnswered ? 'gives' : 'withholds'} ${address} of ${name}`

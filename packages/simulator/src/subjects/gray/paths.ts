@@ -1,7 +1,7 @@
-import { Draw } from '../../draw.ts'
 import { noticesOf } from '../../evidence/notice.ts'
 import { returnMs } from '../../evidence/truth.ts'
-import { faultStep, type History, WARM_MS } from '../../history.ts'
+import { faultStep, type SimulatedHistory, WARM_MS } from '../../history.ts'
+import { RandomStream } from '../../random-stream.ts'
 import { brokenBy } from '../../ruling.ts'
 import { FLEET } from '../../world/faults.ts'
 import type { GrayFailure } from '../../world/gray-failure.ts'
@@ -22,15 +22,15 @@ type SceneName = 'an uplink loses packets' | 'the servers also lose each other' 
 /** C8 with two vantages: a path that keeps losing packets is one ticket, and moves nobody. No other fault is blamed on a path. */
 export function pathHistory(
   seed: number,
-  name: SceneName = new Draw(seed).pick(Object.keys(SCENES) as SceneName[]),
-): History {
+  name: SceneName = new RandomStream(seed).pick(Object.keys(SCENES) as SceneName[]),
+): SimulatedHistory {
   const { failure, pools, forMs } = SCENES[name]
   const history = initFleet(seed, forMs, ['ams', 'ord'])
   Object.assign(history.settings.more, { notify: [{ url: 'http://pager.invalid/' }] })
   const services = Array.from({ length: SERVICES }, () => addInitService(history, { policy: 'failover' }))
   history.steps.push(
     grayStep(
-      services.flatMap((one) => one.pools.slice(0, pools).flat()),
+      services.flatMap((service) => service.pools.slice(0, pools).flat()),
       failure,
       WARM_MS,
       forMs,
@@ -68,8 +68,8 @@ function judgeTickets(world: World, isLossy: boolean, repairedAt: number, endMs:
 /** Several failures in a row are a fall, and a tie is down. That is judged elsewhere. */
 function judgeCalm(world: World, { name, pools }: InitService): void {
   if (world.timeline.now < WARM_MS || world.calledDown.keys().some((id) => id.startsWith(`${name}/`))) return
-  const mover = world.servers.find((one) =>
-    ask(world, one, name)?.addresses.some((address) => !pools[0]!.includes(address)),
+  const mover = world.servers.find((server) =>
+    ask(world, server, name)?.addresses.some((address) => !pools[0]!.includes(address)),
   )
   world.rule(
     'C8 tie',

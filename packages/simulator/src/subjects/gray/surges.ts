@@ -1,17 +1,17 @@
-import { Draw } from '../../draw.ts'
-import type { History } from '../../history.ts'
+import type { SimulatedHistory } from '../../history.ts'
+import { RandomStream } from '../../random-stream.ts'
 import { Crowd, type Surge } from './crowd.ts'
 import { addInitService, type InitKeys, type InitService } from './init-fleet.ts'
 
 /** A surge, and the number of sites at which the service has a pool. */
-export interface Scene extends Surge {
+export interface SurgeScene extends Surge {
   readonly sites: number
 }
 
 const HOT = [1.4, 0.3, 0.3]
 
 /** The clients at the first site are too many for any one pool. */
-export const SURGES: Readonly<Record<string, Scene>> = {
+export const SURGES: Readonly<Record<string, SurgeScene>> = {
   '2 sites shed': { sites: 2, demand: [1.4] },
   '2 sites collapse': { sites: 2, demand: [1.4], collapses: true },
   '3 sites shed': { sites: 3, demand: HOT },
@@ -19,12 +19,12 @@ export const SURGES: Readonly<Record<string, Scene>> = {
 }
 
 /** Three sites have equal loads, and each can serve `capacity` times its own. Then the first one dies. */
-export function fire(capacity: number): Scene {
+export function fire(capacity: number): SurgeScene {
   return { sites: 3, demand: Array(3).fill(1 / capacity), faults: () => [1] }
 }
 
 /** Two faults that only look like overload. */
-export const COINCIDENCES: Readonly<Record<string, Scene>> = {
+export const COINCIDENCES: Readonly<Record<string, SurgeScene>> = {
   'the spare fails 50 %, then the first site 15 %': {
     sites: 2,
     demand: [0.5],
@@ -43,9 +43,13 @@ export const COINCIDENCES: Readonly<Record<string, Scene>> = {
 }
 
 /** Adds a service whose pools fail by their load. */
-export function addSurge(history: History, scene: Scene, keys: InitKeys = {}): InitService & { readonly crowd: Crowd } {
+export function addSurge(
+  history: SimulatedHistory,
+  scene: SurgeScene,
+  keys: InitKeys = {},
+): InitService & { readonly crowd: Crowd } {
   const service = addInitService(history, { sizes: Array(scene.sites).fill(1), ...keys })
-  const crowd = new Crowd(service, scene, new Draw(history.seed).fork(service.name))
+  const crowd = new Crowd(service, scene, new RandomStream(history.seed).fork(service.name))
   history.judges.push(crowd.observe)
   return { ...service, crowd }
 }

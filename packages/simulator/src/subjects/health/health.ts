@@ -1,6 +1,6 @@
-import type { Draw } from '../../draw.ts'
 import { membersOf, placesOf } from '../../evidence/truth.ts'
-import { faultStep, type History, type Subject, WARM_MS } from '../../history.ts'
+import { faultStep, type SimulatedHistory, type Subject, WARM_MS } from '../../history.ts'
+import type { RandomStream } from '../../random-stream.ts'
 import { NoticeJudge } from '../notices/judge-notices.ts'
 import { addApp, addHeld, addLeased, addWeb, type Steered } from '../services/static-services.ts'
 import { AnswerJudge } from './judge-answers.ts'
@@ -34,7 +34,7 @@ export const HEALTH: Subject = {
 }
 
 /** Cases in which one vote decides are rare among random faults, and need calm to be judged. So they come last. */
-function addLastVote(history: History, draw: Draw): void {
+function addLastVote(history: SimulatedHistory, draw: RandomStream): void {
   const { layout, steps, busyMs } = history
   const at = draw.pick(layout.sites)
   if (draw.chance(0.15))
@@ -45,7 +45,7 @@ function addLastVote(history: History, draw: Draw): void {
 
 /** Adds the service `web`, and the judges of health for it and for `more` services. `isHeld` adds one with manual failback. */
 export function judgeHealth(
-  history: History,
+  history: SimulatedHistory,
   { more = [], isHeld = false }: { readonly more?: readonly Steered[]; readonly isHeld?: boolean } = {},
 ): void {
   history.judges.push(new AnswerJudge(history, [addWeb(history), ...more]).judge)

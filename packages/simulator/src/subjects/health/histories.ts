@@ -1,7 +1,7 @@
-import { Draw } from '../../draw.ts'
 import { SETTLE_ALL_MS } from '../../evidence/truth.ts'
-import { beginHistory, faultStep, type History, type Step, WARM_MS } from '../../history.ts'
-import { type Layout, layoutOf } from '../../layout.ts'
+import { beginHistory, faultStep, type HistoryStep, type SimulatedHistory, WARM_MS } from '../../history.ts'
+import { type FleetLayout, layoutOf } from '../../layout.ts'
+import { RandomStream } from '../../random-stream.ts'
 import { FAULTS, type Fault, type FaultKind, FLEET } from '../../world/faults.ts'
 import { endedMs } from '../notices/judge-notices.ts'
 import { HEALTH, judgeHealth } from './health.ts'
@@ -14,10 +14,10 @@ import { crashStep, restartAllStep } from './steps.ts'
 /** A history with these steps that goes on until every notice must have ended. */
 export function healthHistory(
   seed: number,
-  layout: Layout,
-  steps: readonly Step[],
+  layout: FleetLayout,
+  steps: readonly HistoryStep[],
   busyMs: number = LASTS_MS,
-): History {
+): SimulatedHistory {
   const history = beginHistory(seed, { ...layout, hasDownAfter: seed % 3 === 2 }, busyMs)
   judgeHealth(history, { isHeld: true })
   history.preparations.push(({ outside }) => Object.assign(outside, { isReceiverLocal: seed % 2 === 1 }))
@@ -26,7 +26,7 @@ export function healthHistory(
 }
 
 /** A fault that lasts long enough for every judge, also with a restart in the middle. */
-export function lasting(fault: Fault, forMs: number = LASTS_MS): Step {
+export function lasting(fault: Fault, forMs: number = LASTS_MS): HistoryStep {
   return faultStep(fault, WARM_MS, forMs)
 }
 
@@ -34,14 +34,14 @@ const LASTS_MS = 62_000
 export const MIDDLE_MS: number = WARM_MS + 30_000
 
 /** Two to four sites, with a store outside, at one site, at two, or at all. */
-const LAYOUTS: readonly Layout[] = [2, 3, 4].flatMap((count) => {
+const LAYOUTS: readonly FleetLayout[] = [2, 3, 4].flatMap((count) => {
   const sites = ['ams', 'ord', 'sin', 'gru'].slice(0, count)
   const places = [['cloud'], sites.slice(0, 1), sites.slice(0, 2), ...(count > 2 ? [sites] : [])]
   return places.map((stores) => layoutOf(sites, { stores, isSigned: false }))
 })
 
 /** Every fault that matters to health. One endpoint at a site makes `sick` the same as `dead`. */
-function faultsOf({ sites, servers, stores }: Layout): readonly Fault[] {
+function faultsOf({ sites, servers, stores }: FleetLayout): readonly Fault[] {
   const names = { site: sites, machine: servers.map(({ name }) => name), store: stores.map(({ name }) => name) }
   return (Object.keys(FAULTS) as FaultKind[]).flatMap((kind): Fault[] => {
     const [subject] = FAULTS[kind]
@@ -60,7 +60,11 @@ const DAY_MS = 86_400_000
 const SKEWS_MS = [2 * DAY_MS, -730 * DAY_MS]
 
 /** The steps of the histories with one fault: alone, with a restart of all, with a server killed, and behind a firewall. */
-function stepsWith(fault: Fault, turn: number, { sites, servers, stores }: Layout): readonly (readonly Step[])[] {
+function stepsWith(
+  fault: Fault,
+  turn: number,
+  { sites, servers, stores }: FleetLayout,
+): readonly (readonly HistoryStep[])[] {
   const step = lasting(fault)
   const isLoss = fault.kind === 'burn' || fault.kind === 'dead'
   const other = servers.find(({ name, site }) => name !== fault.at && site !== fault.at)!.name
@@ -77,13 +81,13 @@ function stepsWith(fault: Fault, turn: number, { sites, servers, stores }: Layou
 }
 
 /** Two servers whose firewalls have never let them probe other sites. */
-function neverOpen({ servers }: Layout): readonly (readonly Step[])[] {
+function neverOpen({ servers }: FleetLayout): readonly (readonly HistoryStep[])[] {
   const deaf = servers.slice(0, 2).map(({ name }) => faultStep({ kind: 'deaf', at: name }, 0))
   return [deaf, [...deaf, restartAllStep(MIDDLE_MS)]]
 }
 
 /** Shuffled, so that any stretch of them has many kinds. */
-const SINGLES = new Draw('single faults').some(
+const SINGLES = new RandomStream('single faults').some(
   LAYOUTS.flatMap((layout) =>
     [...faultsOf(layout).flatMap((fault, i) => stepsWith(fault, i, layout)), ...neverOpen(layout)].map((steps) => ({
       layout,
@@ -97,14 +101,14 @@ const SINGLES = new Draw('single faults').some(
 export const SINGLE_COUNT: number = SINGLES.length
 
 /** Draws a history with exactly one fault. */
-export function singleFault(seed: number): History {
+export function singleFault(seed: number): SimulatedHistory {
   const { layout, steps } = SINGLES[seed % SINGLE_COUNT]!
   return healthHistory(seed, layout, steps)
 }
 
 /** Two or three faults that overlap. Most are those that change what a place sees, or whether it is heard. */
-export function severalFaults(seed: number): History {
-  const draw = new Draw(seed)
+export function severalFaults(seed: number): SimulatedHistory {
+  const draw = new RandomStream(seed)
   const layout = draw.pick(LAYOUTS.filter(({ sites }) => sites.length < 4 || seed % 4 === 0))
   const all = faultsOf(layout)
   const feared = all.filter(({ kind }) => HEALTH.fears.includes(kind))

@@ -11,13 +11,13 @@ import {
   placesOf,
   quietMs,
   ROUND_MS,
+  readServerStatus,
   SETTLE_MS,
-  statusOf,
   storesOf,
   tally,
   votersIn,
 } from '../../evidence/truth.ts'
-import type { History } from '../../history.ts'
+import type { SimulatedHistory } from '../../history.ts'
 import type { SimulatedProcess } from '../../host/process.ts'
 import type { ServerMachine } from '../../host/server-machine.ts'
 import { siteOf } from '../../layout.ts'
@@ -43,7 +43,7 @@ interface Past {
 }
 
 /** One server at one moment. */
-interface Look {
+interface AnswerSample {
   readonly world: World
   readonly server: ServerMachine
   readonly past: Past
@@ -63,7 +63,7 @@ export class AnswerJudge {
   /** When each address of `web` was last dead, or could not be checked. */
   readonly #unwellAt = new Map<string, number>()
 
-  constructor(history: History, services: readonly Steered[]) {
+  constructor(history: SimulatedHistory, services: readonly Steered[]) {
     this.#web = webAddresses(history)
     this.#services = services
   }
@@ -75,12 +75,12 @@ export class AnswerJudge {
         this.#unwellAt.set(address, timeline.now)
     }
     for (const server of world.servers) this.#noteStart(world, server)
-    const looks = world.servers.flatMap((server) => this.#look(world, server) ?? [])
-    for (const look of looks) if (isAsked(world, look.server)) await this.#judgeAlways(look)
+    const samples = world.servers.flatMap((server) => this.#takeSample(world, server) ?? [])
+    for (const sample of samples) if (isAsked(world, sample.server)) await this.#judgeAlways(sample)
     const isSettled = quietMs(world) >= SETTLE_MS
     if (!isSettled) for (const past of this.#pasts.values()) past.settled = undefined
-    for (const look of timeline.now % SETTLED_EVERY_MS === 0 ? looks : []) {
-      if (isSettled) await this.#judgeSettled(look, looks)
+    for (const sample of timeline.now % SETTLED_EVERY_MS === 0 ? samples : []) {
+      if (isSettled) await this.#judgeSettled(sample, samples)
       else for (const promise of ['H1', 'H4', 'H5'] as const) world.rule(promise, 'EH1')
     }
   }
@@ -112,7 +112,7 @@ export class AnswerJudge {
     })
   }
 
-  #look(world: World, server: ServerMachine): Look | undefined {
+  #takeSample(world: World, server: ServerMachine): AnswerSample | undefined {
     const past = this.#pasts.get(server)!
     past.knownDead = past.knownDead.filter((address) => !world.network.isUp(address))
     const answer = ask(world, server, 'web')?.addresses
@@ -128,7 +128,7 @@ export class AnswerJudge {
       isSimple: recent.length <= 1,
       isOnly: (kind) => recent.length === 1 && recent[0]!.fault.kind === kind,
       status: async () => {
-        status ??= statusOf(world, server)
+        status ??= readServerStatus(world, server)
         return (await status)!
       },
       breaks: (why) => broken(`${server.name} answers web with [${answer.join(' ')}]: ${why}`),
@@ -136,12 +136,13 @@ export class AnswerJudge {
   }
 
   /** The promises that hold at every moment. */
-  async #judgeAlways(look: Look): Promise<void> {
-    const { world, past, answer, isSimple, breaks } = look
+  async #judgeAlways(sample: AnswerSample): Promise<void> {
+    const { world, past, answer, isSimple, breaks } = sample
     const { network, timeline } = world
     const well = this.#web.filter((address) => timeline.now - (this.#unwellAt.get(address) ?? -Infinity) > SETTLE_MS)
     const only = onlyEpisode(world)
-    if (only !== undefined && only.to > timeline.now) past.beforeRepair = answer.filter((one) => network.isUp(one))
+    if (only !== undefined && only.to > timeline.now)
+      past.beforeRepair = answer.filter((address) => network.isUp(address))
     const isRepaired = only !== undefined && only.to <= timeline.now && only.to - only.from >= SETTLE_MS
     if (past.beforeRepair.every((address) => answer.includes(address))) past.worseSince = timeline.now
     const worseMs = timeline.now - past.worseSince
@@ -149,34 +150,34 @@ export class AnswerJudge {
     else if (isRepaired) world.rule('H12 repair', breaks(`before the repair it had ${past.beforeRepair.join(' ')}`))
     if (well.length === 0) return
     world.rule('H12', isSimple ? (answer.length > 0 ? KEPT : breaks(`${well[0]} is healthy`)) : 'EH4')
-    if (past.knownDead.length > 0) world.rule('H15', await judgeStart(look, well))
-    for (const address of well) await judgeKept(look, address)
+    if (past.knownDead.length > 0) world.rule('H15', await judgeStart(sample, well))
+    for (const address of well) await judgeKept(sample, address)
   }
 
   /** The promises that hold when checks and votes have had their time. */
-  async #judgeSettled(look: Look, looks: readonly Look[]): Promise<void> {
-    const { world, server, answer, isSimple, isOnly, breaks } = look
+  async #judgeSettled(sample: AnswerSample, samples: readonly AnswerSample[]): Promise<void> {
+    const { world, server, answer, isSimple, isOnly, breaks } = sample
     const { network, layout } = world
-    if (isAsked(world, server)) for (const service of this.#services) await judgeDead(look, service)
+    if (isAsked(world, server)) for (const service of this.#services) await judgeDead(sample, service)
     const seen = this.#web.filter((address) => network.probe(server.member, address) === 'success')
     const own = this.#web[layout.sites.indexOf(server.member.site)]!
     if (network.has('cut', server.member.site) && seen.join() === own)
       world.rule('H3', answer.join() === own ? KEPT : breaks(`it is cut off together with ${own}`))
     if (answer.length === 0) {
-      const voters = votersIn(world, await look.status())
+      const voters = votersIn(world, await sample.status())
       const disputed = this.#web.find((address) => ['up', 'disputed'].includes(tally(world, voters, address)))
       world.rule('H12', disputed === undefined ? KEPT : breaks(`a place that it hears sees ${disputed} up`))
     }
     const unprobed = this.#web.find((address) => network.has('unprobed', siteOf(layout, address)))
-    if (unprobed !== undefined) world.rule('H11', await judgeUnprobed(look, unprobed))
+    if (unprobed !== undefined) world.rule('H11', await judgeUnprobed(sample, unprobed))
     if (network.faults.some(({ kind }) => kind === 'clock'))
-      world.rule('H16 status', isOnly('clock') ? await judgeProblem(look, 'clock_wrong') : 'EH4')
+      world.rule('H16 status', isOnly('clock') ? await judgeProblem(sample, 'clock_wrong') : 'EH4')
     const isUnsteady = !isSimple && network.faults.some(({ kind }) => INTERMITTENT.includes(kind))
-    world.rule('H5', isUnsteady ? 'EH2' : judgeSteady(look))
+    world.rule('H5', isUnsteady ? 'EH2' : judgeSteady(sample))
     const stores = storesOf(world, server.member)
-    for (const other of looks.slice(0, looks.indexOf(look)))
+    for (const other of samples.slice(0, samples.indexOf(sample)))
       if (stores !== '' && stores === storesOf(world, other.server.member))
-        world.rule('H4', isUnsteady ? 'EH2' : await judgeAgreement(look, other))
+        world.rule('H4', isUnsteady ? 'EH2' : await judgeAgreement(sample, other))
   }
 }
 
@@ -188,18 +189,20 @@ const SOON_MS = 30_000
 const STARTING_MS = 10_000
 const SETTLED_EVERY_MS = 2000
 
-async function judgeProblem({ status, breaks }: Look, kind: string): Promise<Ruling> {
-  return (await status()).problems.some((one) => one.kind === kind) ? KEPT : breaks(`its status has no problem ${kind}`)
+async function judgeProblem({ status, breaks }: AnswerSample, kind: string): Promise<Ruling> {
+  return (await status()).problems.some((problem) => problem.kind === kind)
+    ? KEPT
+    : breaks(`its status has no problem ${kind}`)
 }
 
-async function judgeUnprobed(look: Look, address: string): Promise<Ruling> {
-  if (!look.isOnly('unprobed')) return 'EH4'
-  return look.answer.includes(address)
-    ? look.breaks(`nobody can check ${address}`)
-    : judgeProblem(look, 'endpoints_unconfirmed')
+async function judgeUnprobed(sample: AnswerSample, address: string): Promise<Ruling> {
+  if (!sample.isOnly('unprobed')) return 'EH4'
+  return sample.answer.includes(address)
+    ? sample.breaks(`nobody can check ${address}`)
+    : judgeProblem(sample, 'endpoints_unconfirmed')
 }
 
-function judgeSteady({ world, past, answer, breaks }: Look): Ruling {
+function judgeSteady({ world, past, answer, breaks }: AnswerSample): Ruling {
   past.settled ??= { answer, mayFlap: webAddresses(world).some((address) => mayFlap(world, address)) }
   if (past.settled.mayFlap) return 'EH5'
   const before = past.settled.answer.join(' ')
@@ -207,7 +210,7 @@ function judgeSteady({ world, past, answer, breaks }: Look): Ruling {
 }
 
 async function judgeStart(
-  { world, past, answer, isSimple, status, breaks }: Look,
+  { world, past, answer, isSimple, status, breaks }: AnswerSample,
   well: readonly string[],
 ): Promise<Ruling> {
   const revived = answer.filter((address) => past.knownDead.includes(address))
@@ -218,38 +221,38 @@ async function judgeStart(
   return known.length === 0 ? KEPT : breaks(`${known[0]} was known to be dead before its start`)
 }
 
-async function judgeKept(look: Look, address: string): Promise<void> {
-  const { world, answer, isSimple, isOnly, breaks } = look
+async function judgeKept(sample: AnswerSample, address: string): Promise<void> {
+  const { world, answer, isSimple, isOnly, breaks } = sample
   const promise = isOnly('uplink') ? 'H13' : isOnly('clock') ? 'H16' : 'H2'
   const isKept = answer.includes(address)
-  const exception = isSimple ? !isKept && (await whyLeftOut(look, address, promise === 'H2')) : 'EH4'
+  const exception = isSimple ? !isKept && (await whyLeftOut(sample, address, promise === 'H2')) : 'EH4'
   world.rule(promise, exception || (isKept ? KEPT : breaks(`${address} is healthy`)))
 }
 
 /** `mayBeOutvoted`: the fault is of a kind that can turn votes. */
-async function whyLeftOut(look: Look, address: string, mayBeOutvoted: boolean): Promise<Exception | false> {
-  const { world, server } = look
+async function whyLeftOut(sample: AnswerSample, address: string, mayBeOutvoted: boolean): Promise<Exception | false> {
+  const { world, server } = sample
   const members = membersOf(world)
   const states = world.network.statesSince(world.timeline.now - SOON_MS)
   const isDoubted = states.some((state) =>
-    members.some((one) => !state.has('burn', one.site) && state.probe(one, address) === 'failure'),
+    members.some((member) => !state.has('burn', member.site) && state.probe(member, address) === 'failure'),
   )
   const wasBlind = (state: Network): boolean => state.probe(server.member, address) === 'inconclusive'
   const [before, ...later] = world.network.statesSince(world.timeline.now - ROUND_MS)
   if (later.length > 0 && wasBlind(before!) && !wasBlind(world.network)) return 'EH1'
-  if (isUnreached(world, address) && look.answer.some((other) => !isUnreached(world, other))) return 'EH6'
+  if (isUnreached(world, address) && sample.answer.some((other) => !isUnreached(world, other))) return 'EH6'
   if (mayBeOutvoted && isDoubted) {
     if (states.some((state) => tally(world, members, address, state) !== 'up')) return 'EH6'
     if (world.machines.some(({ process }) => world.timeline.now - process!.startedAt < STARTING_MS)) return 'EH3'
-    const { servers, agents } = await look.status()
+    const { servers, agents } = await sample.status()
     const heard = [...servers, ...agents].filter(({ state }) => state !== 'silent')
-    if (placesOf(members.filter(({ name }) => heard.some((one) => one.name === name))).length < 3) return 'EH6'
+    if (placesOf(members.filter(({ name }) => heard.some((voter) => voter.name === name))).length < 3) return 'EH6'
   }
   return mayFlap(world, address) && 'EH5'
 }
 
-async function judgeDead(look: Look, { name, allowedAt, settleMs }: Steered): Promise<void> {
-  const { world, server, isSimple } = look
+async function judgeDead(sample: AnswerSample, { name, allowedAt, settleMs }: Steered): Promise<void> {
+  const { world, server, isSimple } = sample
   const { network, layout } = world
   if (network.faults.length === 0) return
   if (quietMs(world) < settleMs) return world.rule('H1', 'EH1')
@@ -257,7 +260,7 @@ async function judgeDead(look: Look, { name, allowedAt, settleMs }: Steered): Pr
     const dead = ask(world, server, name, site)!.addresses.filter((address) => !network.isUp(address))
     const living = allowedAt(site).filter((address) => network.isUp(address))
     if (living.length === 0) continue
-    const isMisled = dead.length > 0 && !isSimple && !knowsBetter(world, await look.status(), dead, living)
+    const isMisled = dead.length > 0 && !isSimple && !knowsBetter(world, await sample.status(), dead, living)
     const flaw =
       dead.length > 0 &&
       `${server.name} gives clients of ${name} at ${site} the dead ${dead[0]}, although ${living[0]} is healthy`
@@ -265,11 +268,11 @@ async function judgeDead(look: Look, { name, allowedAt, settleMs }: Steered): Pr
   }
 }
 
-async function judgeAgreement(look: Look, other: Look): Promise<Ruling> {
-  const { world, answer, isSimple, breaks } = look
+async function judgeAgreement(sample: AnswerSample, other: AnswerSample): Promise<Ruling> {
+  const { world, answer, isSimple, breaks } = sample
   if (answer.join() === other.answer.join()) return KEPT
   if (webAddresses(world).some((address) => mayFlap(world, address))) return 'EH5'
-  const ours = votersIn(world, await look.status())
+  const ours = votersIn(world, await sample.status())
   const theirs = votersIn(world, await other.status())
   const hasVotes = webAddresses(world).every((address) => tally(world, ours, address) !== 'unseen')
   const hasSameVotes = hasVotes && ours.length === theirs.length && ours.every((voter) => theirs.includes(voter))

@@ -1,5 +1,5 @@
 import { membersOf, onlyEpisode, quietMs, SETTLE_MS, tally } from '../../evidence/truth.ts'
-import type { Member } from '../../layout.ts'
+import type { NetworkMember } from '../../layout.ts'
 import { brokenBy, type Ruling } from '../../ruling.ts'
 import { read } from '../../world/user.ts'
 import type { World } from '../../world/world.ts'
@@ -17,9 +17,9 @@ export async function judgeHolds(world: World): Promise<void> {
   const [during] = network.statesSince(only.from)
   // EH3: a process that starts has no vote yet. If all restart, none is outvoted by that.
   const steady = world.machines.flatMap(({ member, process }) => (process!.startedAt < only.from ? member : []))
-  const isApart = (one: Member): boolean =>
+  const isApart = (member: NetworkMember): boolean =>
     layout.servers.some(
-      (other) => !layout.stores.some((store) => [one, other].every((from) => during!.reachesStore(from, store))),
+      (other) => !layout.stores.some((store) => [member, other].every((from) => during!.reachesStore(from, store))),
     )
   const isUnopposed = steady.length === 0 && layout.servers.some(isApart)
   const wasSeenUp = (address: string): boolean =>

@@ -1,5 +1,5 @@
-import { isAsked, quietMs, SETTLE_ALL_MS, statusOf } from '../../evidence/truth.ts'
-import { type History, WARM_MS } from '../../history.ts'
+import { isAsked, quietMs, readServerStatus, SETTLE_ALL_MS } from '../../evidence/truth.ts'
+import { type SimulatedHistory, WARM_MS } from '../../history.ts'
 import type { ServerMachine } from '../../host/server-machine.ts'
 import { brokenBy } from '../../ruling.ts'
 import { FLEET } from '../../world/faults.ts'
@@ -12,7 +12,7 @@ export const ALL_STORES = 'all stores'
  * S7: reads the status of a server, and if that says that the loss of a site or of all stores is survived, loses it. That happens
  * after all other steps, so that only the loss can take a client's address away. It judges the names of all subjects.
  */
-export function addLoss(history: History, asked: string, lost: string): void {
+export function addLoss(history: SimulatedHistory, asked: string, lost: string): void {
   const atMs = WARM_MS + history.busyMs + SETTLE_ALL_MS + 4000
   history.endMs = Math.max(history.endMs, atMs + SETTLE_ALL_MS + 10_000)
   let served: readonly Client[] = []
@@ -22,12 +22,12 @@ export function addLoss(history: History, asked: string, lost: string): void {
     text: `if the status of ${asked} says that the loss of ${lost} is survived, that is lost`,
     run: async (world) => {
       const server = world.server(asked)
-      const status = await world.timeline.hold(statusOf(world, server))
+      const status = await world.timeline.hold(readServerStatus(world, server))
       const isSurvived = (what: string): boolean =>
         status?.losses.some(({ of, missing, unknown }) => of === what && missing.length === 0 && !unknown) === true
       const left = world.layout.stores.filter(({ site }) => site !== lost)
       const keepsStore = left.some((store) =>
-        world.layout.servers.every((one) => one.site === lost || world.network.reachesStore(one, store)),
+        world.layout.servers.every((server) => server.site === lost || world.network.reachesStore(server, store)),
       )
       if (!isSurvived(lost)) return
       if (world.network.faults.some(({ kind }) => kind === 'flatterer')) return world.rule('S7', 'EH4')
@@ -62,14 +62,15 @@ interface Client {
 
 /** EH8: an endpoint without a check counts as healthy, even if it is dead. */
 function hasDeadUnchecked(
-  { settings }: History,
+  { settings }: SimulatedHistory,
   world: World,
   server: ServerMachine,
   { label, site }: Client,
 ): boolean {
   const { checks = [] } = (settings.services[label] ?? {}) as { checks?: readonly string[] }
   return (
-    checks.length === 0 && ask(world, server, label, site)?.addresses.some((one) => !world.network.isUp(one)) === true
+    checks.length === 0 &&
+    ask(world, server, label, site)?.addresses.some((address) => !world.network.isUp(address)) === true
   )
 }
 

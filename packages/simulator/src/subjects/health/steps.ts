@@ -1,9 +1,9 @@
-import type { Step } from '../../history.ts'
+import type { HistoryStep } from '../../history.ts'
 import { siteOf, somebodyAt } from '../../layout.ts'
 import { call } from '../../world/user.ts'
 
 /** All servers and agents stop in good order, and start again. */
-export function restartAllStep(atMs: number): Step {
+export function restartAllStep(atMs: number): HistoryStep {
   return {
     atMs,
     text: 'all servers and agents restart',
@@ -19,7 +19,7 @@ export function restartAllStep(atMs: number): Step {
 const STOP_MS = 1000
 
 /** kill -9, and a supervisor that starts the server again at once. */
-export function crashStep(name: string, atMs: number): Step {
+export function crashStep(name: string, atMs: number): HistoryStep {
   return {
     atMs,
     text: `${name} is killed, and starts again at once`,
@@ -28,7 +28,7 @@ export function crashStep(name: string, atMs: number): Step {
 }
 
 /** A machine adds itself to `leased`, and renews that while it lives, at each server in turn. */
-export function registerStep(address: string, atMs: number): Step {
+export function registerStep(address: string, atMs: number): HistoryStep {
   return {
     atMs,
     text: `${address} registers for ${LEASE}, and renews that while it lives`,

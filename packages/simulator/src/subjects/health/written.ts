@@ -1,6 +1,6 @@
 import { ROUND_MS } from '../../evidence/truth.ts'
-import { faultStep, type History, type Step, WARM_MS } from '../../history.ts'
-import { type Layout, layoutOf } from '../../layout.ts'
+import { faultStep, type HistoryStep, type SimulatedHistory, WARM_MS } from '../../history.ts'
+import { type FleetLayout, layoutOf } from '../../layout.ts'
 import { brokenBy } from '../../ruling.ts'
 import { FLEET } from '../../world/faults.ts'
 import { ask } from '../../world/user.ts'
@@ -14,12 +14,12 @@ const THREE = layoutOf(['ams', 'ord', 'sin'])
 const LINK = lasting({ kind: 'link', at: 'ams', to: 'ord' })
 const BURN = lasting({ kind: 'burn', at: 'ams' })
 
-function written(layout: Layout, ...steps: readonly Step[]): () => History {
+function written(layout: FleetLayout, ...steps: readonly HistoryStep[]): () => SimulatedHistory {
   return () => healthHistory(1, layout, steps)
 }
 
 /** Histories that once broke a promise of health. Each name continues "every promise holds when". */
-export const WRITTEN: Readonly<Record<string, () => History>> = {
+export const WRITTEN: Readonly<Record<string, () => SimulatedHistory>> = {
   'nobody can run a check': written(THREE, lasting({ kind: 'unprobed', at: 'ams' })),
   'the only witness burns': written(TWO, faultStep({ kind: 'private', at: 'ams' }, 0), BURN),
   'the link between two sites returns': written(TWO, LINK),
@@ -104,7 +104,7 @@ export const WRITTEN: Readonly<Record<string, () => History>> = {
   ),
 }
 
-function flappingLink(periodMs: number, hasLiar: boolean): History {
+function flappingLink(periodMs: number, hasLiar: boolean): SimulatedHistory {
   const minutes = 5
   const cuts = Array.from({ length: Math.floor((minutes * 60_000 - 20_000) / periodMs / 2) }, (_, i) =>
     faultStep({ kind: 'cut', at: 'ams' }, WARM_MS + 2 * i * periodMs, periodMs),

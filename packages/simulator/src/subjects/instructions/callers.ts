@@ -1,15 +1,15 @@
 import { Rtype } from '@windrose/dns'
 import { formatSpan } from '@windrose/text'
-import type { Draw } from '../../draw.ts'
 import type { ServerMachine } from '../../host/server-machine.ts'
 import { OUTSIDE } from '../../layout.ts'
+import type { RandomStream } from '../../random-stream.ts'
 import { ZONE } from '../../world/configuration.ts'
 import { resolve } from '../../world/resolver.ts'
 import { ask, type Request, read } from '../../world/user.ts'
 import type { World } from '../../world/world.ts'
 
 /** Something that a caller makes and may end. Each has a target of its own, so its effect can be told from all others. */
-export interface Instruction {
+export interface CallerInstruction {
   /** For people: `a drain of 10.1.70.3 for 40s`. */
   readonly text: string
   readonly forMs: number | undefined
@@ -27,7 +27,7 @@ export interface Instruction {
 export const SITE = 'lab'
 
 /** `target` is the id of an endpoint of `ops`. */
-export function drawInstruction(draw: Draw, target: string): Instruction {
+export function drawInstruction(draw: RandomStream, target: string): CallerInstruction {
   const forMs = draw.pick([30_000, 50_000, 3_600_000])
   return draw.pick([
     () => drain(target, undefined),
@@ -40,7 +40,7 @@ export function drawInstruction(draw: Draw, target: string): Instruction {
 }
 
 /** Returns the instruction that drains a target. */
-export function drain(target: string, forMs: number | undefined): Instruction {
+export function drain(target: string, forMs: number | undefined): CallerInstruction {
   return {
     text: `a drain of ${target}${formatFor(forMs)}`,
     forMs,
@@ -51,7 +51,7 @@ export function drain(target: string, forMs: number | undefined): Instruction {
 }
 
 /** Its clients are spread by a hash, so it is read from the list. A pattern makes the target its own. */
-function share(endpoint: string, forMs: number | undefined): Instruction {
+function share(endpoint: string, forMs: number | undefined): CallerInstruction {
   const target = `part-${endpoint.split('.')[3]}*/${SITE}`
   return {
     ...drain(target, forMs),
@@ -59,12 +59,14 @@ function share(endpoint: string, forMs: number | undefined): Instruction {
     make: () => ({ method: 'POST', path: 'overrides', body: { target, ...DRAIN, share: 0.3, ...duration(forMs) } }),
     isInForce: async (world, server) =>
       server.dns &&
-      (await read(world, server, 'GET /api/v1/overrides'))?.body.overrides.some((one) => one.target === target),
+      (await read(world, server, 'GET /api/v1/overrides'))?.body.overrides.some(
+        (override) => override.target === target,
+      ),
   }
 }
 
 /** Returns the instruction that an alert gives about a target. */
-export function alert(target: string): Instruction {
+export function alert(target: string): CallerInstruction {
   const notify = (world: World, status: string, endsAt: number): Request => {
     startsAt ??= world.network.wallMs(OUTSIDE)
     const times = { startsAt: new Date(startsAt).toISOString(), endsAt: new Date(endsAt).toISOString() }
@@ -83,7 +85,7 @@ export function alert(target: string): Instruction {
 }
 
 /** Returns the instruction that publishes a challenge for a certificate. */
-export function challenge(value: string, forMs: number): Instruction {
+export function challenge(value: string, forMs: number): CallerInstruction {
   const name = `ops.${ZONE}`
   return {
     text: `the challenge ${value.slice(0, 6)}${formatFor(forMs)}`,
@@ -98,7 +100,7 @@ export function challenge(value: string, forMs: number): Instruction {
 }
 
 /** `address` is that of the endpoint at SITE. */
-export function drill(address: string, forMs: number): Instruction {
+export function drill(address: string, forMs: number): CallerInstruction {
   return {
     ...drain(`site:${SITE}`, forMs),
     text: `a drill of ${SITE}${formatFor(forMs)}`,
@@ -110,7 +112,7 @@ export function drill(address: string, forMs: number): Instruction {
 
 const DRAIN = { action: 'drain', reason: 'work' }
 
-function lacks(endpoint: string): Instruction['isInForce'] {
+function lacks(endpoint: string): CallerInstruction['isInForce'] {
   const address = endpoint.split('/')[2]!
   return (world, server) => {
     const answer = ask(world, server, 'ops')

@@ -1,14 +1,14 @@
 import { openFleetState } from '@windrose/core'
 import { realMachine } from '@windrose/system'
-import { type History, WARM_MS } from '../../history.ts'
+import { type SimulatedHistory, WARM_MS } from '../../history.ts'
 import { STATE_DIR } from '../../host/machine.ts'
 import { brokenBy } from '../../ruling.ts'
 import { call } from '../../world/user.ts'
 import type { World } from '../../world/world.ts'
-import type { Instruction } from './callers.ts'
+import type { CallerInstruction } from './callers.ts'
 
 /** A deploy drains and clears many times. S9: when the audit no longer shows them, they take no room on disks and in stores. */
-export function addDeploy(history: History, { make, end }: Instruction, count: number): void {
+export function addDeploy(history: SimulatedHistory, { make, end }: CallerInstruction, count: number): void {
   let before: ReadonlyMap<string, number> | undefined
   history.steps.push({
     atMs: WARM_MS / 2,

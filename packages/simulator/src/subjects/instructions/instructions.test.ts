@@ -13,8 +13,8 @@ async function observe(write, times: number[]) {
   const seen = []
   const look = async (world) => {
     const words = []
-    for (const one of instructions) {
-      const found = await Promise.all(world.servers.map((server) => one.isInForce(world, server)))
+    for (const instruction of instructions) {
+      const found = await Promise.all(world.servers.map((server) => instruction.isInForce(world, server)))
       words.push(found.map((isInForce) => (isInForce ? 'y' : 'n')).join(''))
     }
     seen.push(words.join(' '))
@@ -32,9 +32,9 @@ const send = (atMs, name, request) => ({
 
 test('an alert whose start and end go to servers that share no store ends when they hear each other', async () => {
   const write = ({ endpoints }) => {
-    const one = alert(endpoints[0])
+    const first = alert(endpoints[0])
     const split = faultStep({ kind: 'storeless', at: FLEET }, 4000, 6000)
-    return { instructions: [one], steps: [split, send(5000, 'ns1', one.make), send(6000, 'ns2', one.end)] }
+    return { instructions: [first], steps: [split, send(5000, 'ns1', first.make), send(6000, 'ns2', first.end)] }
   }
   expect(await observe(write, [9000, 18_000])).toEqual(['yn', 'nn'])
 })
@@ -47,7 +47,7 @@ test.each([-900_000, 2 * 86_400_000])(
       instructions.push(alert(endpoints[1]))
       const steps = [
         faultStep({ kind: 'clock', at: 'ns1', skewMs }, 0, 16_000),
-        ...instructions.map((one, i) => send(i === 0 ? 10_000 : 13_000, 'ns1', one.make)),
+        ...instructions.map((instruction, i) => send(i === 0 ? 10_000 : 13_000, 'ns1', instruction.make)),
         ...['ns1', 'ns2'].map((at) => faultStep({ kind: 'stopped', at }, 25_000, 1000)),
       ]
       return { instructions, steps }
@@ -59,13 +59,13 @@ test.each([-900_000, 2 * 86_400_000])(
 
 test('a time of day is not shifted by the wrong clock of the server that takes it', async () => {
   const write = ({ endpoints }) => {
-    const one = drain(endpoints[0], undefined)
+    const first = drain(endpoints[0], undefined)
     const until = (world) => {
       const expires = new Date(world.network.wallMs(world.server('ns2').member) + 5000).toISOString()
-      return { ...one.make(world), body: { ...one.make(world).body, expires } }
+      return { ...first.make(world), body: { ...first.make(world).body, expires } }
     }
     return {
-      instructions: [one],
+      instructions: [first],
       steps: [faultStep({ kind: 'clock', at: 'ns1', skewMs: -900_000 }, 0), send(9000, 'ns1', until)],
     }
   }

@@ -1,10 +1,10 @@
-import type { Draw } from '../../draw.ts'
-import { faultStep, type History, type Subject, WARM_MS } from '../../history.ts'
+import { faultStep, type SimulatedHistory, type Subject, WARM_MS } from '../../history.ts'
 import { addressAt } from '../../layout.ts'
+import type { RandomStream } from '../../random-stream.ts'
 import { drawFault } from '../../world/faults.ts'
 import { call } from '../../world/user.ts'
 import { passDays } from '../sources/days.ts'
-import { drain, drawInstruction, drill, type Instruction, SITE } from './callers.ts'
+import { type CallerInstruction, drain, drawInstruction, drill, SITE } from './callers.ts'
 import { addDeploy } from './deploys.ts'
 import { InstructionJudge } from './judge-instruction.ts'
 
@@ -16,7 +16,7 @@ export const INSTRUCTIONS: Subject = {
   add: (history, draw) => {
     const { layout, steps, busyMs } = history
     const { drilled, endpoints } = addService(history)
-    const follow = (instruction: Instruction, atMs: number): void => {
+    const follow = (instruction: CallerInstruction, atMs: number): void => {
       const endMs = Math.min(WARM_MS + busyMs, atMs + draw.between(1000, 30_000))
       addInstruction(
         history,
@@ -62,7 +62,7 @@ export const DEPLOYS: Subject = {
 }
 
 /** Adds the service `ops`. Returns the address at SITE, and the ids of endpoints that may be drained. */
-export function addService({ layout, settings }: History): { drilled: string; endpoints: readonly string[] } {
+export function addService({ layout, settings }: SimulatedHistory): { drilled: string; endpoints: readonly string[] } {
   const site = layout.sites[0]!
   const [spare, ...addresses] = Array.from({ length: 9 }, (_, i) => addressAt(layout, site, SUBNET, i + 1))
   // It shares the fate of another site than the others, as `status` assumes.
@@ -76,7 +76,13 @@ export function addService({ layout, settings }: History): { drilled: string; en
 
 const SUBNET = 70
 
-function addInstruction(history: History, draw: Draw, instruction: Instruction, atMs: number, endMs?: number): void {
+function addInstruction(
+  history: SimulatedHistory,
+  draw: RandomStream,
+  instruction: CallerInstruction,
+  atMs: number,
+  endMs?: number,
+): void {
   const { layout, steps, judges } = history
   const judge = new InstructionJudge(instruction)
   steps.push(judge.make(atMs, draw.pick(layout.servers).name))

@@ -1,10 +1,10 @@
-import { formatTime, type Step } from '../../history.ts'
+import { formatTimelineTime, type HistoryStep } from '../../history.ts'
 import type { ServerMachine } from '../../host/server-machine.ts'
 import { broken, brokenBy, type Exception, KEPT } from '../../ruling.ts'
 import { type Fault, LOSE_DISK } from '../../world/faults.ts'
 import { call, type Request } from '../../world/user.ts'
 import type { World } from '../../world/world.ts'
-import type { Instruction } from './callers.ts'
+import type { CallerInstruction } from './callers.ts'
 
 /** A request. Times are on the timeline; `doneAt` is undefined unless the server has confirmed it. */
 interface Write {
@@ -22,17 +22,17 @@ interface Expected {
 
 /** Sends one instruction and its end, and holds all servers to them: S4, S5, and H6 to H8. */
 export class InstructionJudge {
-  readonly #instruction: Instruction
+  readonly #instruction: CallerInstruction
   #made: Write | undefined
   #ended: Write | undefined
   /** When all servers had first followed the end. */
   #goneAt: number | undefined
 
-  constructor(instruction: Instruction) {
+  constructor(instruction: CallerInstruction) {
     this.#instruction = instruction
   }
 
-  make(atMs: number, server: string): Step {
+  make(atMs: number, server: string): HistoryStep {
     const { text, make, isInForce, isDrill } = this.#instruction
     const run = async (world: World): Promise<void> => {
       this.#made = { server, sentAt: world.timeline.now }
@@ -48,7 +48,7 @@ export class InstructionJudge {
     return { atMs, text: `${server} gets ${text}`, run }
   }
 
-  end(atMs: number, server: string): Step {
+  end(atMs: number, server: string): HistoryStep {
     const run = async (world: World): Promise<void> => {
       if (this.#made === undefined) return
       this.#ended = { server, sentAt: world.timeline.now }
@@ -75,7 +75,7 @@ export class InstructionJudge {
       const found = exception ? undefined : await isInForce(world, server)
       if (found === undefined) continue
       if (found === expected.isInForce) followers++
-      const since = `${expected.why} at ${formatTime(expected.since)}`
+      const since = `${expected.why} at ${formatTimelineTime(expected.since)}`
       const flaw = `${text} is ${found ? '' : 'not '}in force at ${server.name}: it was ${since}`
       world.rule(promise, found === expected.isInForce ? KEPT : broken(flaw))
     }

@@ -1,6 +1,6 @@
-import { Draw } from '../../draw.ts'
 import { namesService, noticesOf } from '../../evidence/notice.ts'
-import { type History, WARM_MS } from '../../history.ts'
+import { type SimulatedHistory, WARM_MS } from '../../history.ts'
+import { RandomStream } from '../../random-stream.ts'
 import { brokenBy } from '../../ruling.ts'
 import { ask } from '../../world/user.ts'
 import type { World } from '../../world/world.ts'
@@ -21,7 +21,10 @@ export interface LimitOutcome {
 }
 
 /** C14: a drawn scene, or the named one, for several services whose faults begin at different points of the interval. */
-export function limitHistory(seed: number, name: string = new Draw(seed).pick(Object.keys(LIMIT_SCENES))): History {
+export function limitHistory(
+  seed: number,
+  name: string = new RandomStream(seed).pick(Object.keys(LIMIT_SCENES)),
+): SimulatedHistory {
   const scene = LIMIT_SCENES[name]!
   const { history, outcomes } = stageScene(seed, scene, 3)
   history.judges.push((world) => {
@@ -36,8 +39,8 @@ export function stageScene(
   seed: number,
   scene: LimitScene,
   copies: number,
-): { history: History; outcomes: readonly { readonly startMs: number; readonly outcome: LimitOutcome }[] } {
-  const draw = new Draw(seed).fork('limits')
+): { history: SimulatedHistory; outcomes: readonly { readonly startMs: number; readonly outcome: LimitOutcome }[] } {
+  const draw = new RandomStream(seed).fork('limits')
   const history = initFleet(seed, 0)
   const firstMs = WARM_MS + (scene.delayMs ?? 0)
   const outcomes = Array.from({ length: copies }, () => {
@@ -50,7 +53,7 @@ export function stageScene(
 const SPREAD_MS = 5000
 
 function addScene(
-  history: History,
+  history: SimulatedHistory,
   { limit, machines = 1, neighbours = 0, fault, isRefusing }: LimitScene,
   atMs: number,
 ): LimitOutcome {

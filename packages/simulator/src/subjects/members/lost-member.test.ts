@@ -19,7 +19,7 @@ async function observe(history, ...steps) {
   const seen = []
   const noting = steps.map(({ atMs, run }) => at(atMs, async (world) => seen.push(await run(world))))
   expect((await play({ ...history, steps: [...history.steps, ...noting] })).breach).toBeUndefined()
-  return seen.filter((one) => one !== undefined)
+  return seen.filter((finding) => finding !== undefined)
 }
 
 test('a dead agent keeps its problem, its age and its ticket, also at a server with an empty disk and a wrong clock', async () => {

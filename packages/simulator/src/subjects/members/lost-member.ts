@@ -1,5 +1,5 @@
 import { noticesOf } from '../../evidence/notice.ts'
-import { beginHistory, faultStep, type History, WARM_MS } from '../../history.ts'
+import { beginHistory, faultStep, type SimulatedHistory, WARM_MS } from '../../history.ts'
 import { layoutOf } from '../../layout.ts'
 import { brokenBy } from '../../ruling.ts'
 import type { Fault } from '../../world/faults.ts'
@@ -12,7 +12,7 @@ const DAYS_MS = 100_000
 const NOTICED_MS = 15_000
 
 /** A11: a fault silences ns3 or agent1 for good, and 40 days pass. */
-export function lostMember(fault: Fault, endMs: number, isSigned = true): History {
+export function lostMember(fault: Fault, endMs: number, isSigned = true): SimulatedHistory {
   const layout = layoutOf(['ams', 'ord', 'sin'], { agents: ['nrt'], stores: ['ams', 'ord'], isSigned })
   const history = { ...beginHistory(1, layout, 0), endMs }
   const lost = [...layout.servers, ...layout.agents].find(({ name }) => name === fault.at)!

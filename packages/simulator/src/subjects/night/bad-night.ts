@@ -1,5 +1,5 @@
-import { Draw } from '../../draw.ts'
-import { faultStep, type History, type Step } from '../../history.ts'
+import { faultStep, type HistoryStep, type SimulatedHistory } from '../../history.ts'
+import { RandomStream } from '../../random-stream.ts'
 import { addInitService, grayStep, type InitService } from '../gray/init-fleet.ts'
 import { spellStep } from '../services/routine.ts'
 import { callStep } from '../shares/scene.ts'
@@ -14,7 +14,7 @@ interface Company {
 }
 
 /** What happens in one bad night. Only the sick database and the lost site deserve a page. */
-export const EVENTS: Readonly<Record<string, (company: Company, atMs: number) => readonly Step[]>> = {
+export const EVENTS: Readonly<Record<string, (company: Company, atMs: number) => readonly HistoryStep[]>> = {
   'the database blinks for 8 s': ({ web }, atMs) => [
     spellStep({ addresses: web, condition: 'erring', atMs, forMs: 8000 }),
   ],
@@ -30,8 +30,8 @@ export const EVENTS: Readonly<Record<string, (company: Company, atMs: number) =>
     grayStep(shop.pools[0]!.slice(0, 1), { effect: 'errors', share: 0.4 }, atMs, 180_000),
   ],
   'a rolling restart, a deploy and pauses': ({ shop, crm }, atMs) => [
-    ...shop.pools[0]!.map((one, i) =>
-      spellStep({ addresses: [one], condition: 'restarting', atMs: atMs + i * 30_000, forMs: 10_000 }),
+    ...shop.pools[0]!.map((address, i) =>
+      spellStep({ addresses: [address], condition: 'restarting', atMs: atMs + i * 30_000, forMs: 10_000 }),
     ),
     callStep(
       {
@@ -64,7 +64,7 @@ export function badNight(
   seed: number,
   receiver: object,
   titles: readonly string[] = Object.keys(EVENTS),
-): History & { readonly startsAt: readonly number[] } {
+): SimulatedHistory & { readonly startsAt: readonly number[] } {
   const history = nightFleet(seed, (titles.length - 1) * EVENT_MS + LAST_MS, receiver)
   const company = {
     web: [1, 2, 3].flatMap(() => addInitService(history).pools.flat()),
@@ -72,7 +72,7 @@ export function badNight(
     crm: addInitService(history, { policy: 'failover', sizes: [1, 1] }),
     shop: addInitService(history, { policy: 'failover', sizes: [2, 1] }),
   }
-  const draw = new Draw(seed)
+  const draw = new RandomStream(seed)
   const startsAt = titles.map((_, i) => FIRST_AT + i * EVENT_MS + draw.between(0, 10_000))
   history.steps.push(
     electStep(company.db.pools.flat(), company.db.pools[0]!, 0),

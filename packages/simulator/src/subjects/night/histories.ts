@@ -1,27 +1,27 @@
-import { Draw } from '../../draw.ts'
-import { faultStep, type History, WARM_MS } from '../../history.ts'
+import { faultStep, type SimulatedHistory, WARM_MS } from '../../history.ts'
+import { RandomStream } from '../../random-stream.ts'
 import { addInitService, type InitService } from '../gray/init-fleet.ts'
 import { NoticeJudge } from '../notices/judge-notices.ts'
 import { spellStep } from '../services/routine.ts'
 import { FAILS_AT } from '../shares/scene.ts'
 import { badNight, EVENTS, PAGED } from './bad-night.ts'
-import { countPages, type Watched, waitJudge } from './judge-waits.ts'
+import { countPages, type WatchedPool, waitJudge } from './judge-waits.ts'
 import { nightFleet, WAITING } from './night-fleet.ts'
 import { wobbleHistory } from './wobbles.ts'
 
 /** Some pools fail together, so many seconds after the fleet is warm. `pools` matches their names, such as `web1/ams`. */
-export type Failure = readonly [pools: RegExp, afterSeconds: number, forSeconds: number]
+export type PlannedFailure = readonly [pools: RegExp, afterSeconds: number, forSeconds: number]
 
 /**
  * A13 for a receiver that waits. web1 and web2 are at three sites, web3 has a standby at ord, and web4 has manual failback. By default
  * the failures are drawn, and a server may restart meanwhile.
  */
-export function waitHistory(seed: number, written?: readonly Failure[]): History {
-  const draw = new Draw(seed)
+export function waitHistory(seed: number, written?: readonly PlannedFailure[]): SimulatedHistory {
+  const draw = new RandomStream(seed)
   const failures = written ?? Array.from({ length: draw.between(1, 4) }, () => drawFailure(draw))
   const busyMs = 1000 * Math.max(...failures.map(([, after, length]) => after + length))
   const history = nightFleet(seed, WARM_MS + busyMs + 60_000, WAITING)
-  const watch = ({ name, pools }: InitService, more?: Partial<Watched>): Watched[] =>
+  const watch = ({ name, pools }: InitService, more?: Partial<WatchedPool>): WatchedPool[] =>
     pools.map(([address], i) => ({ service: name, site: history.layout.sites[i]!, address: address!, ...more }))
   const pools = [
     ...watch(addInitService(history)),
@@ -46,13 +46,13 @@ export function waitHistory(seed: number, written?: readonly Failure[]): History
   return history
 }
 
-function drawFailure(draw: Draw): Failure {
+function drawFailure(draw: RandomStream): PlannedFailure {
   const pools = draw.pick([/web1\/ams/, /web2\/ord/, /ams/, /ord/, /sin/, /web1/, /web[12]/, /web3/, /web4/])
   return [pools, draw.between(0, draw.pick([20, 200])), draw.between(3, draw.pick([8, 20, 60, 300]))]
 }
 
 /** Some events of the bad night, with the number of pages that each may cause. */
-export function nightHistory(seed: number, titles: readonly string[] = Object.keys(EVENTS)): History {
+export function nightHistory(seed: number, titles: readonly string[] = Object.keys(EVENTS)): SimulatedHistory {
   const history = badNight(seed, WAITING, titles)
   for (const [i, title] of titles.entries()) {
     const [from, to = history.endMs] = history.startsAt.slice(i) as [number, number?]
@@ -62,7 +62,7 @@ export function nightHistory(seed: number, titles: readonly string[] = Object.ke
 }
 
 /** An origin that wobbles for ten minutes makes one or two pages. */
-export function judgedWobble(seed: number): History {
+export function judgedWobble(seed: number): SimulatedHistory {
   const history = wobbleHistory(seed, WAITING)
   countPages(history, [FAILS_AT, history.endMs], { least: 1, most: 2 })
   return history

@@ -1,6 +1,6 @@
-import { type Notice, noticesOf, openPages } from '../../evidence/notice.ts'
+import { type ArrivedNotice, noticesOf, openPages } from '../../evidence/notice.ts'
 import { quietMs } from '../../evidence/truth.ts'
-import type { History } from '../../history.ts'
+import type { SimulatedHistory } from '../../history.ts'
 import { OUTSIDE } from '../../layout.ts'
 import { brokenBy } from '../../ruling.ts'
 import { read } from '../../world/user.ts'
@@ -8,7 +8,7 @@ import type { World } from '../../world/world.ts'
 import { PAGE_AFTER_MS, pagesOf } from './night-fleet.ts'
 
 /** A pool of one machine. */
-export interface Watched {
+export interface WatchedPool {
   readonly service: string
   readonly site: string
   readonly address: string
@@ -31,9 +31,9 @@ interface Past {
  *   told     an open message names each pool that keeps failing
  *   held     a page has named each pool that awaits failback
  */
-export function waitJudge(pools: readonly Watched[]): (world: World) => Promise<void> {
+export function waitJudge(pools: readonly WatchedPool[]): (world: World) => Promise<void> {
   const pasts = new Map(
-    pools.map((pool): [Watched, Past] => [pool, { failingSince: undefined, downMs: 0, heldSince: undefined }]),
+    pools.map((pool): [WatchedPool, Past] => [pool, { failingSince: undefined, downMs: 0, heldSince: undefined }]),
   )
   let judged = 0
   return async (world) => {
@@ -46,7 +46,8 @@ export function waitJudge(pools: readonly Watched[]): (world: World) => Promise<
     const pages = pagesOf(world)
     for (const page of pages.slice(judged).filter(({ kind }) => kind === 'site_down')) {
       const news = pools.filter(
-        ({ service, site }) => site === page.subject && page.harms.some((one) => one.isNew && one.service === service),
+        ({ service, site }) =>
+          site === page.subject && page.harms.some((harm) => harm.isNew && harm.service === service),
       )
       const hasLasted = news.some(
         (pool) => !pool.isIdle && (pool.hasManualFailback || pasts.get(pool)!.downMs >= PAGE_AFTER_MS),
@@ -82,14 +83,14 @@ export function waitJudge(pools: readonly Watched[]): (world: World) => Promise<
 }
 
 /** The headline does not count, because it lists whatever is wrong. */
-function names({ text }: Notice, { service, site }: Watched): boolean {
+function names({ text }: ArrivedNotice, { service, site }: WatchedPool): boolean {
   const said = /\bNew\b.*/.exec(text)?.[0] ?? ''
   return said.includes(`${service}/${site}`) || new RegExp(`site ${site} [^:]*\\b${service}\\b`).test(said)
 }
 
 /** A13: what begins at `from` makes between `least` and `most` pages until `to`. The first comes within `withinMs`. */
 export function countPages(
-  { judges }: History,
+  { judges }: SimulatedHistory,
   [from, to]: readonly [number, number],
   {
     least = 0,

@@ -1,6 +1,6 @@
 import { RENEWALS_PER_SECOND } from '@windrose/health'
-import { type Notice, noticesOf } from '../../evidence/notice.ts'
-import { beginHistory, type History, type Step } from '../../history.ts'
+import { type ArrivedNotice, noticesOf } from '../../evidence/notice.ts'
+import { beginHistory, type HistoryStep, type SimulatedHistory } from '../../history.ts'
 import { layoutOf } from '../../layout.ts'
 import type { World } from '../../world/world.ts'
 
@@ -13,7 +13,7 @@ export const WAITING: object = { page_after: `${PAGE_AFTER_MS / 1000}s` }
 export const AT_ONCE: object = {}
 
 /** Three sites as `init` sets them up: two have a server and a store, and the third has an agent. */
-export function nightFleet(seed: number, busyMs: number, receiver: object): History {
+export function nightFleet(seed: number, busyMs: number, receiver: object): SimulatedHistory {
   const layout = layoutOf(['ams', 'ord'], { agents: ['sin'], isSigned: false })
   const history = beginHistory(seed, { ...layout, sites: ['ams', 'ord', 'sin'], hasDownAfter: true }, busyMs)
   history.preparations.push(({ network }) => Object.assign(network, { renewalsPerSecond: RENEWALS_PER_SECOND }))
@@ -22,16 +22,16 @@ export function nightFleet(seed: number, busyMs: number, receiver: object): Hist
 }
 
 /** Whether a message wakes somebody. */
-export function isPage({ status, severity }: Notice): boolean {
+export function isPage({ status, severity }: ArrivedNotice): boolean {
   return status === 'down' && severity === 'page'
 }
 
-export function pagesOf(world: World): readonly Notice[] {
+export function pagesOf(world: World): readonly ArrivedNotice[] {
   return noticesOf(world).filter(isPage)
 }
 
 /** All origins but `active` respond as replicas do. */
-export function electStep(addresses: readonly string[], active: readonly string[], atMs: number): Step {
+export function electStep(addresses: readonly string[], active: readonly string[], atMs: number): HistoryStep {
   return {
     atMs,
     text: `${active.join(' and ') || 'none'} of ${addresses.join(' ')} is active`,

@@ -1,15 +1,15 @@
-import type { History } from '../../history.ts'
+import type { SimulatedHistory } from '../../history.ts'
 import { addressAt } from '../../layout.ts'
 import { addInitService } from '../gray/init-fleet.ts'
 import { spellStep } from '../services/routine.ts'
-import { callStep, FAILS_AT, type Origin, repairedAt, type Scene, stage } from '../shares/scene.ts'
+import { callStep, FAILS_AT, type Origin, repairedAt, type ShareScene, stage } from '../shares/scene.ts'
 import { DEAD, erring, SCENES } from '../shares/written.ts'
 import { electStep, REPLICATED } from './night-fleet.ts'
 
 /** Adds a service that fails from FAILS_AT on, and returns its name. */
-type Outage = (history: History) => string
+type Outage = (history: SimulatedHistory) => string
 
-function staged(scene: Scene): Outage {
+function staged(scene: ShareScene): Outage {
   return (history) => stage(history, scene).name
 }
 

@@ -1,5 +1,5 @@
-import { Draw } from '../../draw.ts'
-import type { History } from '../../history.ts'
+import type { SimulatedHistory } from '../../history.ts'
+import { RandomStream } from '../../random-stream.ts'
 import { addInitService, type InitKeys } from '../gray/init-fleet.ts'
 import { spellStep } from '../services/routine.ts'
 import { FAILS_AT } from '../shares/scene.ts'
@@ -29,8 +29,8 @@ export function wobbleHistory(
   receiver: object,
   origin: string = Object.keys(ORIGINS)[seed % 4]!,
   [failsMs, worksMs]: (typeof RHYTHMS)[number] = RHYTHMS[Math.floor(seed / 4) % RHYTHMS.length]!,
-): History {
-  const draw = new Draw(seed)
+): SimulatedHistory {
+  const draw = new RandomStream(seed)
   const history = nightFleet(seed, FAILS_AT + WOBBLE_MS + 120_000, receiver)
   const { services, sites, ...keys } = ORIGINS[origin]!
   const addresses = Array.from({ length: services }, () => addInitService(history, keys).pools.slice(0, sites)).flat(2)

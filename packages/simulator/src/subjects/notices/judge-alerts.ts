@@ -1,5 +1,5 @@
 import { quietMs } from '../../evidence/truth.ts'
-import type { History } from '../../history.ts'
+import type { SimulatedHistory } from '../../history.ts'
 import { OUTSIDE } from '../../layout.ts'
 import { broken, brokenBy, KEPT } from '../../ruling.ts'
 import type { World } from '../../world/world.ts'
@@ -25,7 +25,11 @@ interface Alert {
  * A7 for each update: an alert is open as long as its own pools fail, and speaks only of these. PagerDuty and Alertmanager take the
  * place of the usual receiver. `pools` has the only address of each service at the site.
  */
-export function judgeAlerts({ settings, judges }: History, site: string, pools: ReadonlyMap<string, string>): void {
+export function judgeAlerts(
+  { settings, judges }: SimulatedHistory,
+  site: string,
+  pools: ReadonlyMap<string, string>,
+): void {
   settings.files['routing.key'] = '0'.repeat(32)
   settings.more['notify'] = [
     // The path is part of a receiver's name, so all servers read one file.
@@ -105,9 +109,9 @@ class AlertJudge {
     if (now - (this.#workedAt.get(service) ?? 0) < endedMs(world.layout)) return
     const open = this.#alerts
       .values()
-      .filter((one) => one.openUntil >= now && one.services.has(service))
+      .filter((alert) => alert.openUntil >= now && alert.services.has(service))
       .toArray()
-    const lacking = RECEIVERS.find((receiver) => !open.some((one) => one.receiver === receiver))
+    const lacking = RECEIVERS.find((receiver) => !open.some((alert) => alert.receiver === receiver))
     world.rule('A7 lasting', brokenBy(lacking && `${service} still fails, but has no open alert at ${lacking}`))
   }
 }

@@ -1,4 +1,4 @@
-import type { Contact, Contacts } from '../../evidence/contacts.ts'
+import type { Contacts, ServerContact } from '../../evidence/contacts.ts'
 import type { NoticeSample } from '../../evidence/notice.ts'
 import { placesOf } from '../../evidence/truth.ts'
 import { KEPT, type Ruling } from '../../ruling.ts'
@@ -6,8 +6,9 @@ import { KEPT, type Ruling } from '../../ruling.ts'
 /** A6: a server that hears fewer than half of the vantages calls no site down, and only such a server calls itself isolated. */
 export function judgeMinority({ world, notice, sender, breaks }: NoticeSample, contacts: Contacts): Ruling {
   const server = world.server(notice.from.name)
-  const count = (isHeard: (contact: Contact) => boolean): number =>
-    placesOf(world.machines.flatMap((one) => (isHeard(contacts.between(server, one)) ? one.member : []))).length
+  const count = (isHeard: (contact: ServerContact) => boolean): number =>
+    placesOf(world.machines.flatMap((machine) => (isHeard(contacts.between(server, machine)) ? machine.member : [])))
+      .length
   if (notice.kind === 'isolated') {
     if (notice.subject !== notice.from.site) return breaks('that is another vantage')
     return 2 * count(({ sureMs }) => sureMs > 0) < count(() => true) ? KEPT : breaks('it hears half of the vantages')

@@ -1,8 +1,8 @@
 import type { StatusBody } from '@windrose/api'
 import { Contacts } from '../../evidence/contacts.ts'
 import {
+  type ArrivedNotice,
   hasRoutineCause,
-  type Notice,
   noticesOf,
   OF_ANSWERS,
   PAGED_MS,
@@ -10,9 +10,9 @@ import {
   topicOf,
   unreachedIn,
 } from '../../evidence/notice.ts'
-import { onlyEpisode, quietMs, SETTLE_MS, statusOf } from '../../evidence/truth.ts'
-import { type History, observerOf } from '../../history.ts'
-import type { Layout } from '../../layout.ts'
+import { onlyEpisode, quietMs, readServerStatus, SETTLE_MS } from '../../evidence/truth.ts'
+import { observerOf, type SimulatedHistory } from '../../history.ts'
+import type { FleetLayout } from '../../layout.ts'
 import { broken, brokenBy, type Exception, KEPT, type Ruling } from '../../ruling.ts'
 import { type FaultKind, FLEET } from '../../world/faults.ts'
 import { read } from '../../world/user.ts'
@@ -23,22 +23,22 @@ import { judgeTruth } from './judge-truth.ts'
 
 /** S8, H17 and A7, for the notices about the services of all subjects: each is true, is sent once, and gets its end. */
 export class NoticeJudge {
-  readonly #history: History
+  readonly #history: SimulatedHistory
   readonly #contacts: Contacts
   /** By kind and subject, the oldest first. */
-  readonly #topics = new Map<string, readonly Notice[]>()
+  readonly #topics = new Map<string, readonly ArrivedNotice[]>()
   /** By topic: when its problem last lasted. */
   readonly #lastedAt = new Map<string, number>()
   /** The status of the sender of each notice. */
   readonly #senders: Promise<StatusBody | undefined>[] = []
   #judged = 0
 
-  constructor(history: History) {
+  constructor(history: SimulatedHistory) {
     this.#history = history
     this.#contacts = observerOf(history, Contacts)
     history.preparations.push((world) => {
       world.outside.onNotice = ({ from }) =>
-        this.#senders.push(world.timeline.hold(statusOf(world, world.server(from.name))))
+        this.#senders.push(world.timeline.hold(readServerStatus(world, world.server(from.name))))
     })
   }
 
@@ -79,7 +79,7 @@ export class NoticeJudge {
       if (wanted === undefined || to - from < PAGED_MS || overdueMs < 0 || overdueMs >= EVERY_MS) continue
       // A6: a fire that takes all stores leaves each server in a minority, which names the site in the page `isolated`.
       const takesStores = fault.kind === 'burn' && world.layout.stores.every(({ site }) => site === fault.at)
-      const isNamed = takesStores && noticesOf(world).some((one) => unreachedIn(one).includes(fault.at))
+      const isNamed = takesStores && noticesOf(world).some((notice) => unreachedIn(notice).includes(fault.at))
       const isSent = isNamed || this.#topics.has(`${wanted} ${fault.at}`)
       const flaw = !isSent && `nobody has sent a notice of ${wanted} for ${fault.at}`
       world.rule(line, exception || (episodes.length > 1 ? 'EH4' : brokenBy(flaw)))
@@ -87,7 +87,7 @@ export class NoticeJudge {
   }
 
   /** Call it when all faults have long been repaired. */
-  async #judgeEnd(world: World, notices: readonly Notice[]): Promise<Ruling> {
+  async #judgeEnd(world: World, notices: readonly ArrivedNotice[]): Promise<Ruling> {
     const last = notices.at(-1)!
     if (last.status === 'up') return KEPT
     const ofSite = [...this.#topics.values()].flat().filter(({ subject }) => subject === last.subject)
@@ -107,14 +107,14 @@ export class NoticeJudge {
 
 const EVERY_MS = 2000
 const WEEK_MS = 7 * 86_400_000
-const WANTED: Partial<Record<FaultKind, Notice['kind']>> = {
+const WANTED: Partial<Record<FaultKind, ArrivedNotice['kind']>> = {
   burn: 'site_down',
   dead: 'site_down',
   unprobed: 'endpoints_unconfirmed',
 }
 
 /** The end of an incident is sent within this time after its repair, even by the last server. */
-export function endedMs({ servers }: Layout): number {
+export function endedMs({ servers }: FleetLayout): number {
   return SETTLE_MS + RANK_MS * (servers.length - 1)
 }
 
@@ -123,14 +123,19 @@ async function isRecent(world: World, site: string, ms: number): Promise<boolean
   for (const server of world.servers) {
     const incidents = (await read(world, server, 'GET /api/v1/incidents'))?.body.incidents ?? []
     const since = world.network.wallMs(server.member) - ms
-    if (incidents.some((one) => one.site === site && (one.upAt === null || Date.parse(one.upAt) > since))) return true
+    if (
+      incidents.some(
+        (incident) => incident.site === site && (incident.upAt === null || Date.parse(incident.upAt) > since),
+      )
+    )
+      return true
   }
   return false
 }
 
 /** Whether a server still has the problem of an open notice. Other judges test whether `status` is right about it. */
-async function hasProblem(world: World, { kind, status }: Notice): Promise<boolean> {
+async function hasProblem(world: World, { kind, status }: ArrivedNotice): Promise<boolean> {
   for (const server of status === 'down' && OF_ANSWERS.includes(kind) ? world.servers : [])
-    if ((await statusOf(world, server))?.problems.some((one) => one.kind === kind)) return true
+    if ((await readServerStatus(world, server))?.problems.some((problem) => problem.kind === kind)) return true
   return false
 }

@@ -1,11 +1,11 @@
 import { BEAT_MS, SILENCE_MS } from '@windrose/system'
-import { BAD_STORE } from '../../evidence/hearing.ts'
+import { BAD_STORE } from '../../evidence/connectivity.ts'
 import {
+  type ArrivedNotice,
   hasAlias,
-  type Notice,
   type NoticedHarm,
   type NoticeSample,
-  ownerOf,
+  owningService,
   ranksBefore,
   topicOf,
   unreachedIn,
@@ -21,7 +21,7 @@ export function judgeOnce(sample: NoticeSample): Ruling {
   const last = before.at(-1)
   // A7: an attempt needs its end too, since its sender cannot know that it was lost.
   const endsAttempt = world.outside.lostNotices.some(
-    ({ body }) => topicOf(body as Notice) === topicOf(notice) && (body as Notice).status === 'down',
+    ({ body }) => topicOf(body as ArrivedNotice) === topicOf(notice) && (body as ArrivedNotice).status === 'down',
   )
   if (notice.status === 'up' && endsAttempt && before.at(-2)?.status !== 'up') return KEPT
   if (notice.status === 'up' && last === undefined) return breaks('nobody has sent the beginning')
@@ -44,7 +44,7 @@ export function judgeOnce(sample: NoticeSample): Ruling {
     )
   if (rival.from !== notice.from && !world.network.statesSince(rival.at - SILENCE_MS).every(sharesStore)) return 'EH10'
   const isTold = ({ kind, clients }: NoticedHarm): boolean =>
-    rival.harms.some((one) => one.clients === clients && (one.kind === kind || kind === 'partial'))
+    rival.harms.some((harm) => harm.clients === clients && (harm.kind === kind || kind === 'partial'))
   const hasNews = notice.harms.some((harm) => !isTold(harm) || (harm.isNew && hasReturned(sample, harm, rival.at)))
   if (hasNews || hasNewsInText(sample, rival)) return KEPT
   const isInterrupted = notice.harms.some((harm) => harm.isNew && wasInterrupted(sample, harm, rival.at))
@@ -56,28 +56,28 @@ function wasInterrupted({ world, history }: NoticeSample, { kind, service }: Not
   if (kind !== 'no_address') return false
   if (hasAlias(history, service))
     return world.calledDown.entries().some(([id, at]) => at > toldAt && id.startsWith(`${service}/`))
-  return world.layout.sites.some((site) => (world.joinedAt.get(ownerOf(history, service, site)) ?? 0) > toldAt)
+  return world.layout.sites.some((site) => (world.joinedAt.get(owningService(history, service, site)) ?? 0) > toldAt)
 }
 
 /** The turn of a sole witness that ranks third or later may come just as another server takes its alert for abandoned. */
-function endsWithLateWitness({ world, notice, before }: NoticeSample, rival: Notice): boolean {
+function endsWithLateWitness({ world, notice, before }: NoticeSample, rival: ArrivedNotice): boolean {
   if (notice.status !== 'up' || notice.from === rival.from || notice.at - rival.at >= RESPONSE_MS) return false
   const pages = openIn(before.slice(0, -1))
   if (pages.length === 0) return false
   return [notice.from, rival.from].some(
     (witness) =>
       pages.every(({ from, seenFrom }) => from === witness && seenFrom.join() === witness.site) &&
-      world.layout.servers.filter((one) => ranksBefore(one, witness)).length >= 2,
+      world.layout.servers.filter((server) => ranksBefore(server, witness)).length >= 2,
   )
 }
 
 /** The notices of a topic since its last end. */
-function openIn(notices: readonly Notice[]): readonly Notice[] {
+function openIn(notices: readonly ArrivedNotice[]): readonly ArrivedNotice[] {
   return notices.slice(notices.findLastIndex(({ status }) => status === 'up') + 1)
 }
 
 /** Some kinds name their sites, pools or endpoints only in the text. */
-function hasNewsInText({ world, notice, before }: NoticeSample, rival: Notice): boolean {
+function hasNewsInText({ world, notice, before }: NoticeSample, rival: ArrivedNotice): boolean {
   if (notice.kind.endsWith('_endpoints_answered')) return notice.text !== rival.text
   const open = openIn(before)
   if (notice.kind === 'pool_unreliable' && notice.status === 'down') {
@@ -91,7 +91,7 @@ function hasNewsInText({ world, notice, before }: NoticeSample, rival: Notice): 
   const isLater = notice.at - rival.at > SILENCE_MS
   if (pool !== undefined && isLater && !open.some(({ text }) => text.includes(pool))) return true
   return unreachedIn(notice).some((site) => {
-    const told = open.findLast((one) => unreachedIn(one).includes(site))
+    const told = open.findLast((page) => unreachedIn(page).includes(site))
     return (
       told === undefined || world.calledUpAt.entries().some(([id, at]) => at >= told.at && id.includes(`/${site}/`))
     )
@@ -105,7 +105,7 @@ function hasReturned(
   toldAt: number,
 ): boolean {
   const sites = kind === 'no_address' ? world.layout.sites : [notice.subject]
-  const pools = sites.map((site) => `${ownerOf(history, service, site)}/${site}/`)
+  const pools = sites.map((site) => `${owningService(history, service, site)}/${site}/`)
   const isOwn = (id: string): boolean => pools.some((pool) => id.startsWith(pool))
   if (world.calledUpAt.entries().some(([id, at]) => at >= toldAt && isOwn(id))) return true
   // No server logs the turns of an endpoint that is flapping.
@@ -114,7 +114,7 @@ function hasReturned(
   const states = world.network.statesSince(toldAt - BEAT_MS)
   const mayHaveRisen = (address: string): boolean =>
     (wasRepaired || world.network.origins.mayHaveRecovered(address, since)) &&
-    states.some((state) => membersOf(world).some((one) => state.probe(one, address) === 'success'))
+    states.some((state) => membersOf(world).some((member) => state.probe(member, address) === 'success'))
   return world.calledFlapping.values().some((id) => isOwn(id) && mayHaveRisen(id.split('/').at(-1)!))
 }
 
@@ -130,7 +130,7 @@ export function judgeCutOff({ world, notice, sender, breaks }: NoticeSample): Ru
   const others = membersOf(world).filter(({ site }) => site !== notice.from.site)
   const hears = (state: Network): boolean =>
     others.some((other) =>
-      world.layout.stores.some((store) => [notice.from, other].every((one) => state.reachesStore(one, store))),
+      world.layout.stores.some((store) => [notice.from, other].every((server) => state.reachesStore(server, store))),
     )
   const mayHear = world.network.statesSince(notice.at - SILENCE_MS - BEAT_MS).some(hears)
   return wasCut && !mayHear ? breaks('it is cut off') : KEPT

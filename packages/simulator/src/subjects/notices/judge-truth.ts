@@ -7,11 +7,11 @@ import {
   type NoticedHarm,
   type NoticeSample,
   OF_ANSWERS,
-  ownerOf,
+  owningService,
   PAGED_MS,
 } from '../../evidence/notice.ts'
 import { membersOf, onlyEpisode, placesOf, returnMs, SETTLE_ALL_MS, SETTLE_MS } from '../../evidence/truth.ts'
-import { type Member, siteOf } from '../../layout.ts'
+import { type NetworkMember, siteOf } from '../../layout.ts'
 import { KEPT, type Ruling } from '../../ruling.ts'
 import type { Network } from '../../world/network.ts'
 import type { World } from '../../world/world.ts'
@@ -56,7 +56,9 @@ function judgeFailing(sample: NoticeSample): Ruling {
   for (const { service } of notice.harms.filter(({ isNew }) => isNew)) {
     // A name that answers with one site alone is called `service/site`.
     const own = sender.endpoints.filter(
-      (one) => one.service === ownerOf(history, service, one.site) || `${one.service}/${one.site}` === service,
+      (endpoint) =>
+        endpoint.service === owningService(history, service, endpoint.site) ||
+        `${endpoint.service}/${endpoint.site}` === service,
     )
     if (own.some(({ target }) => hasFailed(target))) continue
     if (!world.layout.sites.some((site) => world.outside.pools.get(`${service}/${site}`)?.hasCallers))
@@ -70,7 +72,7 @@ function judgeFailing(sample: NoticeSample): Ruling {
 const SHARE_MS = 300_000
 
 /** A6: the response of another site is as good as that of a control server. */
-function passesTest(world: World, state: Network, member: Member): boolean {
+function passesTest(world: World, state: Network, member: NetworkMember): boolean {
   const responds = (address: string): boolean =>
     siteOf(world.layout, address) !== member.site && state.probe(member, address) === 'success'
   return state.reachesControl(member) || webAddresses(world).some(responds)
@@ -116,7 +118,7 @@ function findCause(sample: NoticeSample, harm: NoticedHarm): Cause {
   const since = notice.at - lagMs(world)
   const failedSince = Math.min(since, notice.at - unreliableMs(sample, harm))
   const states = network.statesSince(failedSince)
-  const failsAt = (address: string): readonly Member[] =>
+  const failsAt = (address: string): readonly NetworkMember[] =>
     membersOf(world).filter(
       (member) =>
         network.origins.mayHaveFailed(address, failedSince) ||
@@ -130,9 +132,9 @@ function findCause(sample: NoticeSample, harm: NoticedHarm): Cause {
     return { harm, isFounded: isEmpty, isWithdrawn: isEmpty, places: [] }
   }
   // The addresses of an alias or a host name are not listed, so any address of the site may be meant.
-  const ofSite = history.addresses.filter((one) => siteOf(layout, one) === notice.subject)
+  const ofSite = history.addresses.filter((address) => siteOf(layout, address) === notice.subject)
   const successors =
-    pool === undefined ? successorsOf(sample, harm, listed).filter((one) => failsAt(one).length > 0) : []
+    pool === undefined ? successorsOf(sample, harm, listed).filter((address) => failsAt(address).length > 0) : []
   const endpoints = [...listed, ...successors].map((target) => ({
     failing: (isIP(target) === 0 ? ofSite : [target]).flatMap(failsAt),
     isWithdrawn: pool === undefined ? false : pool.wasWithdrawn(notice.from, target, since),
@@ -148,10 +150,15 @@ function findCause(sample: NoticeSample, harm: NoticedHarm): Cause {
 
 /** For how long after its last failure a pool may still be called unreliable; 0 for other harm. */
 function unreliableMs({ history, notice }: NoticeSample, { kind, service }: NoticedHarm): number {
-  if (kind !== 'partial' || !notice.incident.services.some((one) => one.service === service && one.isUnreliable))
+  if (
+    kind !== 'partial' ||
+    !notice.incident.services.some((affected) => affected.service === service && affected.isUnreliable)
+  )
     return 0
   const { services, checks } = history.settings
-  const { checks: names = [] } = (services[ownerOf(history, service, notice.subject)] ?? {}) as { checks?: string[] }
+  const { checks: names = [] } = (services[owningService(history, service, notice.subject)] ?? {}) as {
+    checks?: string[]
+  }
   const intervals = names.map((name) => (checks[name] as { interval?: string }).interval ?? '0s')
   return returnMs(Math.max(0, ...intervals.map((text) => readDuration(text)!)))
 }
@@ -159,14 +166,15 @@ function unreliableMs({ history, notice }: NoticeSample, { kind, service }: Noti
 /** An address that has never worked has no verdict. It can be a cause only if a revision has put it in place of all of its family. */
 function successorsOf(sample: NoticeSample, harm: NoticedHarm, listed: readonly string[]): readonly string[] {
   const { world, history, notice } = sample
-  const settings = JSON.stringify(history.settings.services[ownerOf(history, harm.service, notice.subject)] ?? '')
-  const first = settings.split('"').filter((one) => isIP(one) !== 0 && siteOf(world.layout, one) === notice.subject)
+  const settings = JSON.stringify(history.settings.services[owningService(history, harm.service, notice.subject)] ?? '')
+  const first = settings.split('"').filter((word) => isIP(word) !== 0 && siteOf(world.layout, word) === notice.subject)
   const families = harm.clients.includes('IPv4') ? [4] : harm.clients.includes('IPv6') ? [6] : [4, 6]
-  const has = (addresses: readonly string[], family: number): boolean => addresses.some((one) => isIP(one) === family)
+  const has = (addresses: readonly string[], family: number): boolean =>
+    addresses.some((address) => isIP(address) === family)
   const replaced = families.filter((family) => has(first, family) && !has(listed, family))
   return endpointsOf(sample, harm.service)
     .map(({ target }) => target)
-    .filter((one) => replaced.includes(isIP(one)) && !first.includes(one))
+    .filter((address) => replaced.includes(isIP(address)) && !first.includes(address))
 }
 
 function anyOf(values: readonly (boolean | undefined)[]): boolean | undefined {
@@ -182,27 +190,27 @@ function judgeUp(sample: NoticeSample, states: readonly Network[]): Ruling {
   const { world, history, notice, before, breaks } = sample
   const opening = before.filter(({ status }, i) => status === 'down' && before[i - 1]?.status !== 'down').at(-1)
   const wasSeenUp = (address: string): boolean =>
-    states.some((state) => membersOf(world).some((one) => state.probe(one, address) === 'success'))
+    states.some((state) => membersOf(world).some((member) => state.probe(member, address) === 'success'))
   let ruling: Ruling = KEPT
   for (const { service } of notice.incident.services.filter(({ endedAs }) => endedAs === undefined)) {
-    const pool = `${ownerOf(history, service, notice.subject)}/${notice.subject}/`
+    const pool = `${owningService(history, service, notice.subject)}/${notice.subject}/`
     // An endpoint may have left its source between its recovery and the notice.
     const former = [...world.calledUpAt].flatMap(([id, at]) =>
       id.startsWith(pool) && at > (opening?.at ?? 0) - SETTLE_MS ? id.slice(pool.length) : [],
     )
     const addresses = [...endpointsOf(sample, service).map(({ target }) => target), ...former]
     if (addresses.some(wasSeenUp)) continue
-    if (addresses.some((one) => isIP(one) === 0)) ruling = 'ES7'
+    if (addresses.some((address) => isIP(address) === 0)) ruling = 'ES7'
     else if (world.outside.pools.get(`${service}/${notice.subject}`)?.hasCallers) ruling = 'EC1'
-    else if (addresses.some((one) => !history.addresses.includes(one))) ruling = 'EH8'
+    else if (addresses.some((address) => !history.addresses.includes(address))) ruling = 'EH8'
     else return breaks(`nobody has seen an endpoint of ${service} up there`)
   }
   return ruling
 }
 
 function endpointsOf({ history, notice: { subject }, sender }: NoticeSample, service: string): StatusBody['endpoints'] {
-  const owner = ownerOf(history, service, subject)
-  return sender.endpoints.filter((one) => one.service === owner && one.site === subject)
+  const owner = owningService(history, service, subject)
+  return sender.endpoints.filter((endpoint) => endpoint.service === owner && endpoint.site === subject)
 }
 
 /** The endpoints of a pool on which the sender had a verdict. Others may have joined since the notice. */

@@ -1,13 +1,13 @@
-import { Draw } from '../../draw.ts'
-import { beginHistory, faultStep, type History, WARM_MS } from '../../history.ts'
+import { beginHistory, faultStep, type SimulatedHistory, WARM_MS } from '../../history.ts'
 import { addressAt, layoutOf } from '../../layout.ts'
+import { RandomStream } from '../../random-stream.ts'
 import { COMMON_FAULTS, drawFault } from '../../world/faults.ts'
 import { spellStep } from '../services/routine.ts'
 import { judgeAlerts } from './judge-alerts.ts'
 
 /** A7: one pool of a site stays down, as a standby does. Others fail there and recover, while up to two faults hit the fleet. */
-export function standbyHistory(seed: number, faults: number = seed % 3): History {
-  const draw = new Draw(seed)
+export function standbyHistory(seed: number, faults: number = seed % 3): SimulatedHistory {
+  const draw = new RandomStream(seed)
   const layout = layoutOf(['ams', 'ord', 'sin'].slice(0, draw.pick([2, 3])), { isSigned: false })
   const history = beginHistory(seed, layout, BUSY_MS)
   const { settings, steps, addresses } = history

@@ -1,5 +1,5 @@
-import { Draw } from '../../draw.ts'
-import { type History, WARM_MS } from '../../history.ts'
+import { type SimulatedHistory, WARM_MS } from '../../history.ts'
+import { RandomStream } from '../../random-stream.ts'
 import { brokenBy, type Line } from '../../ruling.ts'
 import { ask, read } from '../../world/user.ts'
 import type { World } from '../../world/world.ts'
@@ -10,7 +10,7 @@ import { type Job, type JobOutcome, release, runJob } from './runner.ts'
 /** A fleet of three sites, whose one service has the default check. */
 interface Day extends InitService {
   readonly world: World
-  readonly draw: Draw
+  readonly draw: RandomStream
   readonly wait: (seconds: number) => Promise<void>
   /** Deploys the pool at the site with this number, through the first or the second server. By default the release is good. */
   readonly deploy: (site: number, command?: Job['command']) => Promise<JobOutcome>
@@ -65,7 +65,7 @@ const PLOTS: Readonly<Record<string, (day: Day) => Promise<void>>> = {
     await pass('T11 retry', 0)
     await expectLeft(day, 0, 0)
     await wait(60)
-    const isBack = ask(world, world.servers[0]!, name)!.addresses.some((one) => pools[0]!.includes(one))
+    const isBack = ask(world, world.servers[0]!, name)!.addresses.some((address) => pools[0]!.includes(address))
     world.rule('T11 retry', brokenBy(!isBack && 'the clients are not back after a successful retry'))
   },
   'a slow deploy loses its server': async (day) => {
@@ -86,9 +86,9 @@ const PLOTS: Readonly<Record<string, (day: Day) => Promise<void>>> = {
 export const BAD_DAYS: readonly string[] = Object.keys(PLOTS)
 
 /** Deploys while something is wrong already, or goes wrong with them: T7, T10 and T11. */
-export function badDay(seed: number, plot: string = BAD_DAYS[seed % BAD_DAYS.length]!): History {
+export function badDay(seed: number, plot: string = BAD_DAYS[seed % BAD_DAYS.length]!): SimulatedHistory {
   const history = initFleet(seed, DAY_MS)
-  const draw = new Draw(seed).fork('bad day')
+  const draw = new RandomStream(seed).fork('bad day')
   const service = addInitService(history, { sizes: Array(3).fill(draw.pick([1, 1, 2])) })
   checkNameServers(history)
   const run = async (world: World): Promise<void> => {

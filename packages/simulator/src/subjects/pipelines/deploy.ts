@@ -1,4 +1,4 @@
-import type { Step } from '../../history.ts'
+import type { HistoryStep } from '../../history.ts'
 import { brokenBy } from '../../ruling.ts'
 import type { World } from '../../world/world.ts'
 import type { DeployJudge } from './judge-deploys.ts'
@@ -6,7 +6,7 @@ import { release, runJob } from './runner.ts'
 import { addressOf, TEAM } from './team.ts'
 
 /** A pipeline of the team restarts one of its pools behind `windrose drain`. */
-export function deployStep(judge: DeployJudge, atMs: number, server: string, site: string): Step {
+export function deployStep(judge: DeployJudge, atMs: number, server: string, site: string): HistoryStep {
   const run = async (world: World): Promise<void> => {
     const command = (): Promise<void> => {
       judge.judgeCommand(world, site)

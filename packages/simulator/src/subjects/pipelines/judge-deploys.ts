@@ -35,7 +35,7 @@ export class DeployJudge {
   judgeCommand(world: World, site: string): void {
     const { layout, network, timeline } = world
     this.#hasDeployed = true
-    const other = addressOf(layout, this.sites.find((one) => one !== site)!)
+    const other = addressOf(layout, this.sites.find((candidate) => candidate !== site)!)
     world.rule('T7 race', brokenBy(network.origins.isFailing(other) && 'two deploys take the last pools'))
     const address = addressOf(layout, site)
     // A dead pool has no client to lose.

@@ -1,4 +1,4 @@
-import { type History, type Subject, WARM_MS } from '../../history.ts'
+import { type SimulatedHistory, type Subject, WARM_MS } from '../../history.ts'
 import { ZONE } from '../../world/configuration.ts'
 import { call } from '../../world/user.ts'
 import { deployStep } from './deploy.ts'
@@ -29,7 +29,7 @@ export const PIPELINES: Subject = {
 }
 
 /** Adds the team, whose service has pools at two sites, and the judge. */
-export function addTeam({ layout, settings, steps, judges, preparations }: History): DeployJudge {
+export function addTeam({ layout, settings, steps, judges, preparations }: SimulatedHistory): DeployJudge {
   const judge = new DeployJudge(layout.sites.slice(0, 2))
   const networks = judge.sites.map((site) => `${addressOf(layout, site, 0)}/24`)
   settings.more['teams'] = { [TEAM]: { names: [`${TEAM}.${ZONE}`, `*.${TEAM}.${ZONE}`], networks } }

@@ -1,5 +1,5 @@
-import { createClient, type ErrorBody } from '@windrose/api'
-import { deploy, failureOf, type Pipeline, ResponseLost } from '@windrose/cli'
+import { createApiClient, type ErrorBody } from '@windrose/api'
+import { type Pipeline, ResponseLost, responseFailure, runDeploySteps } from '@windrose/cli'
 import { CommandFailure } from '@windrose/terminal'
 import { call, type Request } from '../../world/user.ts'
 import type { World } from '../../world/world.ts'
@@ -31,7 +31,7 @@ export async function runJob(world: World, { target, server, token = 'operator',
   let isKilled = false
   let hasRun = false
   const client: Pipeline['client'] = {
-    ...createClient<{ readonly signal?: AbortSignal | undefined; readonly timeoutMs?: number }>(
+    ...createApiClient<{ readonly signal?: AbortSignal | undefined; readonly timeoutMs?: number }>(
       async (request, options) => {
         if (isKilled) return new Promise(() => undefined)
         const asked = current
@@ -44,7 +44,7 @@ export async function runJob(world: World, { target, server, token = 'operator',
           current = servers[(servers.indexOf(asked) + 1) % servers.length]!
           throw new ResponseLost(`no response from ${asked.name}`, asked.name, 'silence')
         }
-        if (response.status >= 300) throw failureOf(response.status, (response.body as ErrorBody).detail)
+        if (response.status >= 300) throw responseFailure(response.status, (response.body as ErrorBody).detail)
         return response.body
       },
     ),
@@ -70,7 +70,7 @@ export async function runJob(world: World, { target, server, token = 'operator',
   try {
     const start = async (): Promise<{ ended: Promise<void> }> => ({ ended: run() })
     const request = { target, reason: 'release', refuseOverload: true }
-    const done = await deploy(pipeline, request, { name: 'deploy.sh', start }, TIMEOUT_MS)
+    const done = await runDeploySteps(pipeline, request, { name: 'deploy.sh', start }, TIMEOUT_MS)
     return {
       hasRun,
       excused: done.excused,

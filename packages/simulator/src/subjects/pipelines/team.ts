@@ -1,4 +1,4 @@
-import { addressAt, type Layout } from '../../layout.ts'
+import { addressAt, type FleetLayout } from '../../layout.ts'
 import { ZONE } from '../../world/configuration.ts'
 
 /** The name of the team, of its token, and of the service that it deploys. */
@@ -9,12 +9,12 @@ export const LINGER_MS = 4000
 export const UNCHECKED = { service: 'cart-db', label: 'db.cart', hosts: [2, 3] } as const
 
 /** Returns the address of one of the team's machines at a site. */
-export function addressOf(layout: Layout, site: string, host = 1): string {
+export function addressOf(layout: FleetLayout, site: string, host = 1): string {
   return addressAt(layout, site, 81, host)
 }
 
 /** Returns the team's file, with pools at these sites. */
-export function teamFile(layout: Layout, sites: readonly string[]): string {
+export function teamFile(layout: FleetLayout, sites: readonly string[]): string {
   const home = sites[0]!
   const { service, label, hosts } = UNCHECKED
   const pools = Object.fromEntries(sites.map((site) => [site, [addressOf(layout, site)]]))

@@ -1,12 +1,12 @@
 import type { OverrideMadeBody } from '@windrose/api'
-import type { Step } from '../../history.ts'
+import type { HistoryStep } from '../../history.ts'
 import { brokenBy } from '../../ruling.ts'
 import { ask, call, type Request } from '../../world/user.ts'
 import type { World } from '../../world/world.ts'
 import { addressOf, TEAM, UNCHECKED } from './team.ts'
 
 /** The platform drains an endpoint of the team, which then tries each way to get it back (T6). */
-export function trespassStep(atMs: number, name: string): Step {
+export function trespassStep(atMs: number, name: string): HistoryStep {
   const run = async (world: World): Promise<void> => {
     const server = world.server(name)
     const site = world.layout.sites[0]!

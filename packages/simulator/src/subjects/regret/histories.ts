@@ -1,11 +1,11 @@
-import { Draw } from '../../draw.ts'
-import { faultStep, type History } from '../../history.ts'
+import { faultStep, type SimulatedHistory } from '../../history.ts'
+import { RandomStream } from '../../random-stream.ts'
 import { Crowd, SURGE_AT } from '../gray/crowd.ts'
 import { addInitService, initFleet } from '../gray/init-fleet.ts'
 import { RegretJudge } from './judge-regret.ts'
 import { drawScene, REGRET_SCENES, type RegretScene } from './scenes.ts'
 
-export interface RegretHistory extends History {
+export interface RegretHistory extends SimulatedHistory {
   readonly watchers: readonly RegretJudge[]
 }
 
@@ -17,7 +17,7 @@ export function watchScenes(seed: number, scenes: readonly RegretScene[]): Regre
   const history = { ...fleet, layout, endMs: SURGE_AT + forMs }
   const watchers = scenes.map((scene) => {
     const service = addInitService(history, scene)
-    const watcher = new RegretJudge(service, new Crowd(service, scene, new Draw(seed).fork(service.name)))
+    const watcher = new RegretJudge(service, new Crowd(service, scene, new RandomStream(seed).fork(service.name)))
     history.judges.push(watcher.crowd.observe, watcher.observe)
     return watcher
   })
@@ -29,7 +29,7 @@ function judgeScenes(
   seed: number,
   scenes: readonly RegretScene[],
   { regretMax, replacedAtMs }: { readonly regretMax: number; readonly replacedAtMs: number },
-): History {
+): SimulatedHistory {
   const history = watchScenes(seed, scenes)
   for (const watcher of history.watchers) history.judges.push((world) => watcher.rule(world, regretMax))
   history.steps.push(faultStep({ kind: 'wiped', at: 'ns2' }, SURGE_AT + replacedAtMs, 5000))
@@ -37,7 +37,7 @@ function judgeScenes(
 }
 
 /** Faults at a primary with a small standby, a shared fault and a surge, for five minutes. */
-export function writtenRegret(seed: number): History {
+export function writtenRegret(seed: number): SimulatedHistory {
   const small = REGRET_SCENES['a burst, small standby']!
   const others = ['a shared fault, busy sites', 'a surge'].map((title) => REGRET_SCENES[title]!)
   // So small a standby falls in some runs, which excuses its service. One of three stays under the judge.
@@ -48,8 +48,8 @@ export function writtenRegret(seed: number): History {
 }
 
 /** Three random scenes. In one of them, half of the users keep their connections. */
-export function regretHistory(seed: number): History {
-  const draw = new Draw(seed)
+export function regretHistory(seed: number): SimulatedHistory {
+  const draw = new RandomStream(seed)
   const scenes = [false, false, true].map((keepsConnections) => ({ ...drawScene(draw), keepsConnections }))
   return judgeScenes(seed, scenes, { regretMax: REGRET_MAX, replacedAtMs: draw.between(0, 800_000) })
 }

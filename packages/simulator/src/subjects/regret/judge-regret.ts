@@ -1,4 +1,4 @@
-import { type Notice, namesService, noticesOf } from '../../evidence/notice.ts'
+import { type ArrivedNotice, namesService, noticesOf } from '../../evidence/notice.ts'
 import { siteOf } from '../../layout.ts'
 import { brokenBy } from '../../ruling.ts'
 import { askNetworks } from '../../world/user.ts'
@@ -58,13 +58,13 @@ export class RegretJudge {
   }
 
   #doAgree(world: World): boolean {
-    const answers = world.servers.map((one) => askNetworks(world, one, this.#service.name).join(' '))
-    return new Set(answers.filter((one) => one !== '')).size <= 1
+    const answers = world.servers.map((server) => askNetworks(world, server, this.#service.name).join(' '))
+    return new Set(answers.filter((answer) => answer !== '')).size <= 1
   }
 }
 
 /** The page of a site also repeats the harms of its other services. */
-function isNewsOf(notice: Notice, name: string): boolean {
+function isNewsOf(notice: ArrivedNotice, name: string): boolean {
   if (notice.status !== 'down') return false
   return notice.harms.length === 0
     ? namesService(notice, name)

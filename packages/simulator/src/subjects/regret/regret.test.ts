@@ -4,7 +4,7 @@ import { regretHistory } from './histories.ts'
 import { REGRET_SCENES } from './scenes.ts'
 
 const SCENES = Object.values(REGRET_SCENES).slice(0, 9)
-const sum = (values) => values.reduce((all, one) => all + one, 0)
+const sum = (values) => values.reduce((all, value) => all + value, 0)
 
 test.each([
   ['their goals', false, sum(SCENES.map(({ goal }) => goal))],

@@ -1,4 +1,4 @@
-import type { Draw } from '../../draw.ts'
+import type { RandomStream } from '../../random-stream.ts'
 import type { Surge } from '../gray/crowd.ts'
 import type { InitKeys } from '../gray/init-fleet.ts'
 
@@ -51,7 +51,7 @@ export const REGRET_SCENES: Readonly<Record<string, RegretScene & { readonly goa
  * 15 minutes with one to three faults of 5 to 80 % and 10 to 900 s. A quarter of the faults hit all machines, and one scene in five is
  * overloaded from the start.
  */
-export function drawScene(draw: Draw): RegretScene {
+export function drawScene(draw: RandomStream): RegretScene {
   const within = (least: number, most: number): number => least * (most / least) ** draw.fraction()
   const kind = draw.pick(['failover', 'nearest', 'pool'] as const)
   const machines = Array.from({ length: kind === 'failover' ? 2 : draw.between(2, 3) }, (_, i) => i)
@@ -70,7 +70,7 @@ export function drawScene(draw: Draw): RegretScene {
   const faults = (ms: number): readonly number[] => {
     const present = spells.filter(({ fromMs, forMs }) => ms >= fromMs && ms < fromMs + forMs)
     return machines.map((i) =>
-      present.reduce((most, one) => (one.hits.includes(i) ? Math.max(most, one.share) : most), 0),
+      present.reduce((most, fault) => (fault.hits.includes(i) ? Math.max(most, fault.share) : most), 0),
     )
   }
   const sizes = kind === 'pool' ? [machines.length] : machines.map(() => 1)

@@ -1,12 +1,12 @@
 import type { DrainBody, OverrideMadeBody } from '@windrose/api'
-import type { Draw } from '../../draw.ts'
+import type { RandomStream } from '../../random-stream.ts'
 import { brokenBy } from '../../ruling.ts'
 import { call, type Request, type Response } from '../../world/user.ts'
 import type { World } from '../../world/world.ts'
 import type { Cluster } from './cluster.ts'
 
 /** One thing that happens to a cluster. It is over after ACT_MS. */
-type Act = (world: World, cluster: Cluster, draw: Draw) => unknown
+type Act = (world: World, cluster: Cluster, draw: RandomStream) => unknown
 
 export const ACT_MS = 240_000
 

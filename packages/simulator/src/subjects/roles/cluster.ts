@@ -1,7 +1,7 @@
 import type { World } from '../../world/world.ts'
 
 /** One machine of a cluster with roles. */
-export interface Machine {
+export interface ClusterMachine {
   readonly address: string
   readonly site: string
 }
@@ -9,11 +9,11 @@ export interface Machine {
 /** The truth about a service of which one machine is active, and the others are passive. It is steered under its own name. */
 export class Cluster {
   readonly name: string
-  readonly machines: readonly Machine[]
+  readonly machines: readonly ClusterMachine[]
   /** All servers have seen a new role after this time. */
   readonly noticeMs: number
   /** Undefined while all are passive. */
-  active: Machine | undefined
+  active: ClusterMachine | undefined
   /** When the roles last changed, on the timeline. */
   changedAt = 0
   /** Until when an operator, or the death or the rise of a machine, may keep the status from being calm. */
@@ -21,14 +21,14 @@ export class Cluster {
   /** Whether anything has happened that may page, and whether that has left clients without an active machine. */
   harm: 'none' | 'idle' | 'outage' = 'none'
 
-  constructor(name: string, machines: readonly Machine[], noticeMs: number) {
+  constructor(name: string, machines: readonly ClusterMachine[], noticeMs: number) {
     this.name = name
     this.machines = machines
     this.noticeMs = noticeMs
   }
 
   /** Makes all other machines passive. */
-  elect({ network: { origins }, timeline }: World, active: Machine | undefined): void {
+  elect({ network: { origins }, timeline }: World, active: ClusterMachine | undefined): void {
     this.active = active
     this.changedAt = timeline.now
     for (const machine of this.machines) {
@@ -38,12 +38,12 @@ export class Cluster {
   }
 
   /** The machine that is so many places behind the active one. */
-  passiveAt(places: number): Machine {
+  passiveAt(places: number): ClusterMachine {
     const { machines } = this
     return machines[(machines.indexOf(this.active!) + 1 + (places % (machines.length - 1))) % machines.length]!
   }
 
-  idOf({ site, address }: Machine): string {
+  idOf({ site, address }: ClusterMachine): string {
     return `${this.name}/${site}/${address}`
   }
 }

@@ -1,7 +1,7 @@
 import type { StatusBody } from '@windrose/api'
 import { countAlive } from '@windrose/messages'
 import { namesService, noticesOf, openPages, PAGED_MS } from '../../evidence/notice.ts'
-import { quietMs, SETTLE_MS, statusOf } from '../../evidence/truth.ts'
+import { quietMs, readServerStatus, SETTLE_MS } from '../../evidence/truth.ts'
 import { brokenBy } from '../../ruling.ts'
 import { ask } from '../../world/user.ts'
 import type { World } from '../../world/world.ts'
@@ -16,7 +16,7 @@ export async function judgeRoles(world: World, cluster: Cluster): Promise<void> 
   judgePages(world, cluster)
   const isCalm = steadyMs > cluster.noticeMs && now > cluster.busyUntil && quietMs(world) > SETTLE_MS
   for (const server of world.servers) {
-    const status = await statusOf(world, server)
+    const status = await readServerStatus(world, server)
     if (status === undefined) continue
     const flaw = findHarm(status, cluster) ?? (isCalm ? findUnrest(status, cluster) : undefined)
     world.rule('C12 status', brokenBy(flaw && `${server.name} ${flaw}`))
@@ -34,7 +34,7 @@ function judgeAnswers(world: World, { name, active }: Cluster): void {
       if (addresses === undefined) continue
       // A dead machine may be in the answers of a pool with `all_while_any_up`.
       const others = addresses.filter(
-        (one) => one !== active!.address && !world.calledDown.has(`${name}/${active!.site}/${one}`),
+        (address) => address !== active!.address && !world.calledDown.has(`${name}/${active!.site}/${address}`),
       )
       const isWrong = !addresses.includes(active!.address) || others.length > 0
       const flaw = `${server.name} gives ${site} [${addresses.join(' ')}], although ${active!.address} is active`
@@ -53,7 +53,7 @@ function judgePages(world: World, { name, active, changedAt, noticeMs, harm, bus
       brokenBy((first && `a page says "${first.text}"`) ?? (flapping && `${flapping} was flapping`)),
     )
   } else if (active === undefined && now - changedAt > 2 * noticeMs + ELECTION_MS + PAGED_MS) {
-    const isTold = openPages(world).some((one) => namesService(one, name) && /\bactive\b/.test(one.text))
+    const isTold = openPages(world).some((page) => namesService(page, name) && /\bactive\b/.test(page.text))
     world.rule('C12 page', brokenBy(!isTold && `no open page says that ${name} has no active endpoint`))
   } else if (active !== undefined && now > busyUntil) {
     const [open] = openPages(world)
@@ -78,7 +78,7 @@ function findUnrest(
   { incidents, problems, services }: StatusBody,
   { name, active, machines }: Cluster,
 ): string | undefined {
-  const { endpoints } = services.find((one) => one.name === name)!
+  const { endpoints } = services.find((service) => service.name === name)!
   if (countAlive(endpoints) !== machines.length || endpoints.up !== Number(active !== undefined))
     return `counts ${JSON.stringify(endpoints)}`
   if (active === undefined) return undefined

@@ -1,14 +1,14 @@
-import { Draw } from '../../draw.ts'
-import { beginHistory, type History } from '../../history.ts'
+import { beginHistory, type SimulatedHistory } from '../../history.ts'
 import { addressAt, layoutOf } from '../../layout.ts'
+import { RandomStream } from '../../random-stream.ts'
 import { GRAY_KEYS } from '../../world/configuration.ts'
 import { ACT_MS, ACTS, send } from './acts.ts'
 import { Cluster } from './cluster.ts'
 import { judgeRoles } from './judge-roles.ts'
 
 /** C12: a cluster with one active machine goes through some acts, one after the other. By default they are drawn. */
-export function rolesHistory(seed: number, names?: readonly string[]): History {
-  const draw = new Draw(seed)
+export function rolesHistory(seed: number, names?: readonly string[]): SimulatedHistory {
+  const draw = new RandomStream(seed)
   const sizes = draw.pick([
     [1, 1],
     [1, 1, 1],
@@ -35,12 +35,13 @@ export function rolesHistory(seed: number, names?: readonly string[]): History {
     (size) => ({ min_healthy: Math.ceil(size / 2) }),
   ])
   // A death makes a hold of manual failback, which only an operator ends.
-  const all = Object.keys(ACTS).filter((one) => typeof policy === 'string' || one !== 'loses a passive machine')
+  const all = Object.keys(ACTS).filter((act) => typeof policy === 'string' || act !== 'loses a passive machine')
   const acts = names ?? draw.some(all, 3)
 
   const history = beginHistory(seed, layout, BEGINS_AT + acts.length * ACT_MS)
   const { settings, steps, preparations, judges } = history
-  const addressesAt = (site: string): string[] => machines.flatMap((one) => (one.site === site ? one.address : []))
+  const addressesAt = (site: string): string[] =>
+    machines.flatMap((machine) => (machine.site === site ? machine.address : []))
   const pools = layout.sites.map((site, i) => [
     site,
     { endpoints: hasSource ? [] : addressesAt(site), ...poolKeys(sizes[i]!) },

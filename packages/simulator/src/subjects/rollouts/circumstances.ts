@@ -1,19 +1,19 @@
-import { BAD_STORE, type Hearing, REJOIN_MS } from '../../evidence/hearing.ts'
+import { BAD_STORE, type Connectivity, REJOIN_MS } from '../../evidence/connectivity.ts'
 import type { ServerMachine } from '../../host/server-machine.ts'
-import { type Member, OUTSIDE } from '../../layout.ts'
+import { type NetworkMember, OUTSIDE } from '../../layout.ts'
 import type { Network } from '../../world/network.ts'
 import type { World } from '../../world/world.ts'
 import { fallMs } from './editions.ts'
-import type { Attempt } from './operators.ts'
+import type { RolloutAttempt } from './operators.ts'
 
 /** What the world has done to a rollout, from shortly before its request until now. */
 export class Circumstances {
   readonly #world: World
-  readonly #hearing: Hearing
+  readonly #hearing: Connectivity
   readonly #first: ServerMachine
   readonly #sentAt: number
 
-  constructor(world: World, hearing: Hearing, { server, sentAt }: Pick<Attempt, 'server' | 'sentAt'>) {
+  constructor(world: World, hearing: Connectivity, { server, sentAt }: Pick<RolloutAttempt, 'server' | 'sentAt'>) {
     this.#world = world
     this.#hearing = hearing
     this.#first = server
@@ -24,14 +24,14 @@ export class Circumstances {
   get isFirstSteady(): boolean {
     const first = this.#first
     const states = this.#statesWithin(0)
-    const hasLost = (store: Member): boolean =>
+    const hasLost = (store: NetworkMember): boolean =>
       turnsFalse(states.map((state) => state.reachesStore(first.member, store)))
     const { stores } = this.#world.layout
     const keepsStore = stores.some((store) => states.every((state) => state.reachesStore(first.member, store)))
     const runsSince = this.#hearing.sureSince(first, first)
     // A start lasts until the server has read all its stores.
     const earlier = this.#world.network.statesSince(runsSince, this.#sentAt - REJOIN_MS)
-    const isUnread = (store: Member): boolean =>
+    const isUnread = (store: NetworkMember): boolean =>
       states.some((state) => state.reachesStore(first.member, store)) &&
       !earlier.some((state) => state.reachesStore(first.member, store) && !state.has('frozen', store.name))
     const isStillReading =
@@ -49,7 +49,7 @@ export class Circumstances {
   /** Whether a server that may be waited for has been held up in one of the ways of ER4. */
   get mayDelay(): boolean {
     const { servers, layout } = this.#world
-    const heard = servers.filter((one) => this.#hearing.possibleAt(this.#first, one) >= this.#sentAt)
+    const heard = servers.filter((server) => this.#hearing.possibleAt(this.#first, server) >= this.#sentAt)
     return this.#statesWithin(STARTING_MS).some((state) =>
       heard.some(({ name, member }) => {
         const stores = layout.stores.filter((store) => state.reachesStore(member, store))
@@ -68,10 +68,10 @@ export class Circumstances {
   /** The servers without whose agreement the rollout cannot have ended. */
   get awaited(): readonly ServerMachine[] {
     const { servers } = this.#world
-    const heard = servers.filter((one) => this.#hearing.possibleAt(this.#first, one) >= this.#sentAt)
-    const isHeardByAll = (one: ServerMachine): boolean =>
-      heard.every((other) => this.#hearing.sureSince(one, other) < this.#sentAt - REJOIN_MS)
-    return servers.filter((one) => one === this.#first || (heard.includes(one) && isHeardByAll(one)))
+    const heard = servers.filter((server) => this.#hearing.possibleAt(this.#first, server) >= this.#sentAt)
+    const isHeardByAll = (server: ServerMachine): boolean =>
+      heard.every((other) => this.#hearing.sureSince(server, other) < this.#sentAt - REJOIN_MS)
+    return servers.filter((server) => server === this.#first || (heard.includes(server) && isHeardByAll(server)))
   }
 
   /** Whether some server may take an address for healthy at the start of its trial, and then for failing. */
@@ -94,14 +94,16 @@ export class Circumstances {
     const { network, machines, layout } = this.#world
     if (network.origins.mayHaveFailed(address, this.#sentAt - RISE_MS)) return false
     const states = this.#statesWithin(RISE_MS)
-    const isHeard = (other: Member, state: Network): boolean =>
+    const isHeard = (other: NetworkMember, state: Network): boolean =>
       other === member ||
       layout.stores.some((store) => state.reachesStore(member, store) && state.reachesStore(other, store))
-    const agrees = (other: Member, state: Network): boolean =>
+    const agrees = (other: NetworkMember, state: Network): boolean =>
       !state.has('flatterer', other.name) && (!isHeard(other, state) || state.probe(other, address) === 'success')
     return (
       process!.startedAt < this.#sentAt - STARTING_MS &&
-      states.every((state) => state.reaches(member, OUTSIDE) && machines.every((one) => agrees(one.member, state)))
+      states.every(
+        (state) => state.reaches(member, OUTSIDE) && machines.every((machine) => agrees(machine.member, state)),
+      )
     )
   }
 

@@ -1,7 +1,7 @@
 import { Rtype } from '@windrose/dns'
-import type { History } from '../../history.ts'
+import type { SimulatedHistory } from '../../history.ts'
 import type { ServerMachine } from '../../host/server-machine.ts'
-import { addressAt, type Layout, OUTSIDE } from '../../layout.ts'
+import { addressAt, type FleetLayout, OUTSIDE } from '../../layout.ts'
 import type { Settings } from '../../world/configuration.ts'
 import { CLOSED_PORT, FIRST_SITE_PORT } from '../../world/network.ts'
 import { resolve } from '../../world/resolver.ts'
@@ -10,11 +10,11 @@ import { INIT_CHECK } from '../services/static-services.ts'
 /** A configuration that somebody writes. Its TXT record `edition` shows which one a server answers with; the own files have 0. */
 export interface Edition {
   readonly number: number
-  readonly change: Change
+  readonly change: EditionChange
 }
 
 /** What each kind of edition changes beside its record. All of them add the name `applied`. */
-const CHANGES: Record<Change, (settings: Settings, number: number, layout: Layout) => void> = {
+const CHANGES: Record<EditionChange, (settings: Settings, number: number, layout: FleetLayout) => void> = {
   'only records': () => undefined,
   'another check that passes': (settings, number) => checkShopAt(settings, 8000 + number),
   'a check that fails': (settings) => checkShopAt(settings, CLOSED_PORT),
@@ -33,18 +33,18 @@ const CHANGES: Record<Change, (settings: Settings, number: number, layout: Layou
 export const ROUTINE = ['only records', 'another check that passes'] as const
 /** It needs `addBusy`. */
 export const PATIENT = 'a more patient check for busy'
-export const GOOD: readonly Change[] = [...ROUTINE, PATIENT]
+export const GOOD: readonly EditionChange[] = [...ROUTINE, PATIENT]
 export const WRONG_CHECKS = ['a check that fails', 'a check that passes only from the first site'] as const
 export const EMPTYING = ['a service without endpoints for fed', 'dead addresses for fed'] as const
 /** They need `addFenced`. */
 export const EMPTYING_FENCE = ['an empty pool behind the fence', 'a dead IPv6 address behind the fence'] as const
 
 /** The ways in which an edition differs from the first. */
-export type Change =
+export type EditionChange =
   typeof PATIENT | (typeof ROUTINE | typeof WRONG_CHECKS | typeof EMPTYING | typeof EMPTYING_FENCE)[number]
 
 /** The own files are good. */
-export function isAmong(changes: readonly Change[], edition: Edition | undefined): boolean {
+export function isAmong(changes: readonly EditionChange[], edition: Edition | undefined): boolean {
   return changes.includes(edition?.change ?? 'only records')
 }
 
@@ -55,18 +55,18 @@ export function promiseOf(edition: Edition | undefined): 'C5' | 'C7' | 'R2' | 'R
 }
 
 /** A bad edition does harm if one of these addresses is healthy. */
-export function victimsOf(layout: Layout, edition: Edition): readonly string[] {
+export function victimsOf(layout: FleetLayout, edition: Edition): readonly string[] {
   if (isAmong(WRONG_CHECKS, edition)) return shopAddresses(layout)
   return [isAmong(EMPTYING, edition) ? fedAddress(layout, 0) : fencedAddresses(layout, 0)[1]]
 }
 
 /** The addresses whose check changes from one edition to another, unless it only becomes more patient. */
 export function retriedAddresses(
-  { layout }: History,
+  { layout }: SimulatedHistory,
   from: Edition | undefined,
   to: Edition | undefined,
 ): readonly string[] {
-  const changesShop = [from, to].some((one) => isAmong(['another check that passes', ...WRONG_CHECKS], one))
+  const changesShop = [from, to].some((edition) => isAmong(['another check that passes', ...WRONG_CHECKS], edition))
   const changesBusy = from?.change === PATIENT && to?.change !== PATIENT
   return [...(changesShop ? shopAddresses(layout) : []), ...(changesBusy ? busyAddresses(layout) : [])]
 }
@@ -76,17 +76,17 @@ const SUBNET = 70
 export const BOOT_MS = 6000
 
 /** `shop` has one of these at each site, and answers with all that are up. */
-export function shopAddresses(layout: Layout): readonly string[] {
+export function shopAddresses(layout: FleetLayout): readonly string[] {
   return layout.sites.map((site) => addressAt(layout, site, SUBNET, 1))
 }
 
 /** The machines that register at `fed`. */
-export function fedAddress(layout: Layout, host: number): string {
+export function fedAddress(layout: FleetLayout, host: number): string {
   return addressAt(layout, layout.sites[0]!, SUBNET, 10 + host)
 }
 
 /** Adds what the editions change to the own files. A start allows a broken guarantee, so they may have one. */
-export function addFirstEdition({ layout, settings, addresses }: History, hasBrokenGuarantee: boolean): void {
+export function addFirstEdition({ layout, settings, addresses }: SimulatedHistory, hasBrokenGuarantee: boolean): void {
   const pools = Object.fromEntries(shopAddresses(layout).map((address, i) => [layout.sites[i]!, [address]]))
   checkShopAt(settings, 8000)
   settings.checks['booting'] = { ...settings.checks['tcp'], initial_delay: `${BOOT_MS / 1000}s` }
@@ -99,16 +99,16 @@ export function addFirstEdition({ layout, settings, addresses }: History, hasBro
 }
 
 /** Adds `fenced`, which has both families at two sites. The clients at the first may use only their own. */
-export function addFenced({ layout, settings }: History): void {
+export function addFenced({ layout, settings }: SimulatedHistory): void {
   fillFence(settings, layout, fencedAddresses(layout, 0))
   settings.zone.steer['fenced'] = 'fenced'
 }
 
-function fencedAddresses(layout: Layout, site: number): readonly [string, string] {
+function fencedAddresses(layout: FleetLayout, site: number): readonly [string, string] {
   return [addressAt(layout, layout.sites[site]!, SUBNET, 200), `2001:db8:${site + 1}::${SUBNET}`]
 }
 
-function fillFence({ services }: Settings, layout: Layout, addresses: readonly string[]): void {
+function fillFence({ services }: Settings, layout: FleetLayout, addresses: readonly string[]): void {
   const [inside, outside] = layout.sites as [string, string]
   const areas = { [`${addressAt(layout, inside, 255, 0)}/24`]: { sites: [inside], fence: 'on' }, default: [] }
   const pools = { [inside]: addresses, [outside]: fencedAddresses(layout, 1) }
@@ -116,7 +116,7 @@ function fillFence({ services }: Settings, layout: Layout, addresses: readonly s
 }
 
 /** Adds `busy`, and returns the addresses for a brown-out. One more stays well, so that the pool never fails. */
-export function addBusy({ layout, settings }: History): readonly string[] {
+export function addBusy({ layout, settings }: SimulatedHistory): readonly string[] {
   settings.checks['busy'] = INIT_CHECK
   settings.services['busy'] = {
     policy: 'all',
@@ -129,16 +129,16 @@ export function addBusy({ layout, settings }: History): readonly string[] {
 }
 
 /** The check of an address has followed a failure by then, in any edition. */
-export function fallMs(layout: Layout, address: string): number {
+export function fallMs(layout: FleetLayout, address: string): number {
   return busyAddresses(layout).includes(address) ? 45_000 : 7000
 }
 
-function busyAddresses(layout: Layout): readonly string[] {
+function busyAddresses(layout: FleetLayout): readonly string[] {
   return Array.from({ length: 6 }, (_, i) => addressAt(layout, layout.sites[0]!, SUBNET, 210 + i))
 }
 
 /** Returns the settings of an edition. */
-export function settingsOf({ layout, settings: first }: History, { number, change }: Edition): Settings {
+export function settingsOf({ layout, settings: first }: SimulatedHistory, { number, change }: Edition): Settings {
   const settings = structuredClone(first)
   CHANGES[change](settings, number, layout)
   settings.zone.steer['applied'] = 'shop'
@@ -174,7 +174,7 @@ function checkShopAt({ checks }: Settings, port: number): void {
   checks['shop'] = { type: 'tcp', port, interval: '2s', fast_interval: '1s', timeout: '500ms', rise: 4, fall: 2 }
 }
 
-function steerFedTo({ services, zone }: Settings, { sites }: Layout, addresses: readonly string[]): void {
+function steerFedTo({ services, zone }: Settings, { sites }: FleetLayout, addresses: readonly string[]): void {
   services['other'] = { policy: 'all', checks: ['tcp'], pools: { [sites[0]!]: addresses } }
   zone.steer['fed'] = 'other'
 }

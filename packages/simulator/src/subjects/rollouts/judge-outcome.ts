@@ -1,38 +1,38 @@
 import type { RolloutBody } from '@windrose/api'
-import { type Hearing, hearingOf } from '../../evidence/hearing.ts'
-import type { History } from '../../history.ts'
+import { type Connectivity, connectivityOf } from '../../evidence/connectivity.ts'
+import type { SimulatedHistory } from '../../history.ts'
 import { brokenBy, type Exception } from '../../ruling.ts'
 import type { World } from '../../world/world.ts'
 import { Circumstances } from './circumstances.ts'
 import { type Edition, GOOD, isAmong, promiseOf, retriedAddresses, shopAddresses, victimsOf } from './editions.ts'
-import type { Ledger } from './ledger.ts'
-import { type Attempt, isRunning } from './operators.ts'
+import type { AttemptLedger } from './ledger.ts'
+import { isRunning, type RolloutAttempt } from './operators.ts'
 
 /** A rollout has ended by then, unless ER4 applies. */
 export const ROLLOUT_MS = 35_000
 
 /** R2, R4, R5, C5 and C7: a good edition is applied, and a bad one is not. A fault excuses only by what it does to this rollout. */
 export class OutcomeJudge {
-  readonly #history: History
-  readonly #attempts: readonly Attempt[]
-  readonly #ledger: Ledger
-  readonly #hearing: Hearing
+  readonly #history: SimulatedHistory
+  readonly #attempts: readonly RolloutAttempt[]
+  readonly #ledger: AttemptLedger
+  readonly #hearing: Connectivity
 
-  constructor(history: History, attempts: readonly Attempt[], ledger: Ledger) {
+  constructor(history: SimulatedHistory, attempts: readonly RolloutAttempt[], ledger: AttemptLedger) {
     this.#history = history
     this.#attempts = attempts
     this.#ledger = ledger
-    this.#hearing = hearingOf(history)
+    this.#hearing = connectivityOf(history)
   }
 
   /** Call it once for an attempt: at its refusal or end, or after ROLLOUT_MS. */
-  judge(world: World, attempt: Attempt, what: string): void {
+  judge(world: World, attempt: RolloutAttempt, what: string): void {
     const around = new Circumstances(world, this.#hearing, attempt)
     const { promise = 'R2', exception, flaw } = this.#assess(attempt, around)
     world.rule(`${promise} outcome`, exception || brokenBy(flaw && `${what} ${flaw}`))
   }
 
-  #assess(attempt: Attempt, around: Circumstances): Assessment {
+  #assess(attempt: RolloutAttempt, around: Circumstances): Assessment {
     const { edition, before, response, end } = attempt
     const rollout = end?.rollout ?? this.#ledger.rolloutOf(attempt)
     if (rollout === undefined)
@@ -70,7 +70,7 @@ export class OutcomeJudge {
     }
   }
 
-  #assessRefusal(attempt: Attempt, around: Circumstances): Assessment {
+  #assessRefusal(attempt: RolloutAttempt, around: Circumstances): Assessment {
     const { edition, before, response } = attempt
     const isRight = before.rollouts.some(isRunning)
       ? edition !== undefined
@@ -88,7 +88,7 @@ export class OutcomeJudge {
   }
 
   /** Whether a rollout has lost to another that its operator could not see, or a rollback that has seen it has ended it. */
-  #hasYielded(attempt: Attempt, { id, phase, aborted }: RolloutBody): boolean {
+  #hasYielded(attempt: RolloutAttempt, { id, phase, aborted }: RolloutBody): boolean {
     if (phase === 'lost') return this.#hasRival(attempt)
     return this.#attempts.some(
       ({ edition, before, reason }) =>
@@ -97,28 +97,30 @@ export class OutcomeJudge {
   }
 
   /** Whether another attempt may have begun a rollout whose end this operator has not seen. */
-  #hasRival(attempt: Attempt): boolean {
+  #hasRival(attempt: RolloutAttempt): boolean {
     // The other side of a split may have finished a rollout that this side has dropped.
-    const isOpen = (one: RolloutBody): boolean =>
-      isRunning(one) || (one.phase === 'aborted' && this.#ledger.doneAt.has(one.id))
-    const ended = attempt.before.rollouts.flatMap((one) => (isOpen(one) ? [] : one.reason))
+    const isOpen = (rollout: RolloutBody): boolean =>
+      isRunning(rollout) || (rollout.phase === 'aborted' && this.#ledger.doneAt.has(rollout.id))
+    const ended = attempt.before.rollouts.flatMap((rollout) => (isOpen(rollout) ? [] : rollout.reason))
     return this.#attempts.some(
-      (one) => one !== attempt && !ended.includes(one.reason) && (one.response?.status ?? 0) < 300,
+      (other) => other !== attempt && !ended.includes(other.reason) && (other.response?.status ?? 0) < 300,
     )
   }
 
   /** Whether a server that must agree has seen an endpoint healthy that the edition takes away. */
-  #hasWitness({ server, sentAt }: Attempt, around: Circumstances, edition: Edition): boolean {
+  #hasWitness({ server, sentAt }: RolloutAttempt, around: Circumstances, edition: Edition): boolean {
     const { layout } = this.#history
     if (promiseOf(edition) === 'R5' && !this.#ledger.wasFed(server, sentAt)) return false
     const witnesses =
       edition.change === 'a check that passes only from the first site'
         ? around.awaited.filter(({ member }) => member.site !== layout.sites[0])
         : [server]
-    return witnesses.some((one) => victimsOf(layout, edition).some((address) => around.isHealthyAt(one, address)))
+    return witnesses.some((witness) =>
+      victimsOf(layout, edition).some((address) => around.isHealthyAt(witness, address)),
+    )
   }
 
-  #isSameAsBefore({ before: { head, rollouts } }: Attempt): boolean {
+  #isSameAsBefore({ before: { head, rollouts } }: RolloutAttempt): boolean {
     const parent = rollouts.find(({ id }) => id === head)?.parent ?? null
     return this.#ledger.editionOf(head) === this.#ledger.editionOf(parent)
   }

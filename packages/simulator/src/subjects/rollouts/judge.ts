@@ -1,6 +1,6 @@
 import type { RolloutBody } from '@windrose/api'
-import { type Hearing, hasHad, hearingOf, REJOIN_MS } from '../../evidence/hearing.ts'
-import type { History } from '../../history.ts'
+import { type Connectivity, connectivityOf, hasHad, REJOIN_MS } from '../../evidence/connectivity.ts'
+import type { SimulatedHistory } from '../../history.ts'
 import type { SimulatedProcess } from '../../host/process.ts'
 import type { ServerMachine } from '../../host/server-machine.ts'
 import { broken, brokenBy, KEPT, type Ruling } from '../../ruling.ts'
@@ -11,26 +11,26 @@ import { Checks } from '../sources/checks.ts'
 import { Circumstances } from './circumstances.ts'
 import { isAmong, shopAddresses, WRONG_CHECKS } from './editions.ts'
 import { OutcomeJudge, ROLLOUT_MS } from './judge-outcome.ts'
-import { Ledger, type Shown } from './ledger.ts'
-import { type Attempt, isRunning, type Operators } from './operators.ts'
+import { AttemptLedger, type ShownRollouts } from './ledger.ts'
+import { isRunning, type Operators, type RolloutAttempt } from './operators.ts'
 
 /** R1 to R5, and S6 for revisions. */
 export class RolloutJudge {
   readonly #operators: Operators
-  readonly #ledger: Ledger
-  readonly #hearing: Hearing
+  readonly #ledger: AttemptLedger
+  readonly #hearing: Connectivity
   readonly #shop: Checks
   readonly #outcomes: OutcomeJudge
-  readonly #judged = new Set<Attempt>()
+  readonly #judged = new Set<RolloutAttempt>()
   readonly #started = new Set<SimulatedProcess>()
   /** The rollouts that all servers have had in force, with the time. */
   readonly #spreadAt = new Map<string, number>()
 
-  constructor(history: History, operators: Operators) {
+  constructor(history: SimulatedHistory, operators: Operators) {
     this.#operators = operators
-    this.#ledger = new Ledger(operators)
+    this.#ledger = new AttemptLedger(operators)
     this.#outcomes = new OutcomeJudge(history, operators.attempts, this.#ledger)
-    this.#hearing = hearingOf(history)
+    this.#hearing = connectivityOf(history)
     this.#shop = new Checks({ isChecked: true, living: shopAddresses(history.layout), dead: [], fixed: undefined })
   }
 
@@ -67,7 +67,7 @@ export class RolloutJudge {
   }
 
   /** R1: a server that calls the fleet settled answers with its head. */
-  #judgeServed(shown: Shown): Ruling {
+  #judgeServed(shown: ShownRollouts): Ruling {
     const { server, edition, fleet } = shown
     const wanted = this.#ledger.editionOf(fleet.head)?.number
     if (this.#ledger.serves(shown, fleet.head)) return wanted === undefined && edition !== 0 ? 'ER9' : KEPT
@@ -77,11 +77,11 @@ export class RolloutJudge {
   }
 
   /** R4: no healthy endpoint leaves, unless faults have let a wrong check pass. Notices have a judge of their own. */
-  #judgeShop(world: World, { server, edition }: Shown): Ruling {
+  #judgeShop(world: World, { server, edition }: ShownRollouts): Ruling {
     const { outside, layout } = world
     const isWrong = (id: string): boolean => isAmong(WRONG_CHECKS, this.#ledger.editionOf(id))
     const isOwnWrong = this.#operators.edits.some(
-      (one) => isAmong(WRONG_CHECKS, one) && this.#ledger.mayOwn(one.number),
+      (edition) => isAmong(WRONG_CHECKS, edition) && this.#ledger.mayOwn(edition.number),
     )
     outside.isMisconfigured ||= isOwnWrong || this.#ledger.doneAt.keys().some(isWrong)
     const sure = shopAddresses(layout).filter((address) => this.#shop.upSince(address) === 0)
@@ -96,7 +96,7 @@ export class RolloutJudge {
   }
 
   /** S6: a server that starts has caught up, or denies nothing. */
-  #judgeStart(world: World, shown: Shown): void {
+  #judgeStart(world: World, shown: ShownRollouts): void {
     const { startedAt } = shown.server.process!
     const { attempts } = this.#operators
     const last = attempts.findLast(({ response }) => (response?.status ?? 0) < 300)
@@ -105,20 +105,22 @@ export class RolloutJudge {
     world.rule('S6 revision', this.#ledger.serves(shown, id) ? KEPT : this.#judgeBehind(world, shown, id))
   }
 
-  #judgeBehind(world: World, { server, edition }: Shown, id: string): Ruling {
+  #judgeBehind(world: World, { server, edition }: ShownRollouts, id: string): Ruling {
     const { attempts } = this.#operators
     const { episodes } = world.network
     const isOwnRestart = ({ fault: { kind, at } }: (typeof episodes)[number]): boolean =>
       at === server.name && RESTARTS.includes(kind)
-    const isOnlyAway = episodes.every((one) => one.to < attempts[0]!.sentAt - REJOIN_MS || isOwnRestart(one))
-    if (isOnlyAway && attempts.every((one) => one.server !== server || one.end !== undefined))
+    const isOnlyAway = episodes.every(
+      (episode) => episode.to < attempts[0]!.sentAt - REJOIN_MS || isOwnRestart(episode),
+    )
+    if (isOnlyAway && attempts.every((attempt) => attempt.server !== server || attempt.end !== undefined))
       return broken(`${server.name} has started with its stores, and answers with the earlier edition ${edition}`)
     if (this.#ledger.editionOf(id) === undefined || !hasLostIt(world, server, this.#spreadAt.get(id))) return 'ES2'
     const { rcode } = ask(world, server, 'applied')!
     return brokenBy(rcode === 'NXDOMAIN' && `${server.name} has an empty disk, and denies a name that was applied`)
   }
 
-  #judgeAttempt(world: World, attempt: Attempt): void {
+  #judgeAttempt(world: World, attempt: RolloutAttempt): void {
     const { edition, server, sentAt, response, end } = attempt
     const isRefused = response !== undefined && response.status >= 300
     if (end === undefined && !isRefused && world.timeline.now < sentAt + ROLLOUT_MS) return
@@ -129,10 +131,10 @@ export class RolloutJudge {
   }
 
   /** R1: all servers that have heard the operator's server throughout answer as the operator was told. */
-  #judgeEnd(attempt: Attempt, { id, phase, parent }: RolloutBody, what: string): Ruling {
+  #judgeEnd(attempt: RolloutAttempt, { id, phase, parent }: RolloutBody, what: string): Ruling {
     const wanted = phase === 'done' ? id : parent
-    const known = new Set([id, ...attempt.before.rollouts.flatMap((one) => (isRunning(one) ? [] : one.id))])
-    const isAlone = this.#ledger.shown.every(({ fleet }) => fleet.rollouts.every((one) => known.has(one.id)))
+    const known = new Set([id, ...attempt.before.rollouts.flatMap((rollout) => (isRunning(rollout) ? [] : rollout.id))])
+    const isAlone = this.#ledger.shown.every(({ fleet }) => fleet.rollouts.every((rollout) => known.has(rollout.id)))
     if (phase === 'lost' || !isAlone || (phase === 'done' && this.#wasCancelled(id))) return 'ER2'
     if (this.#hearing.wholeSince > attempt.sentAt - REJOIN_MS) return 'ER6'
     const other = this.#ledger.shown.find((shown) => !this.#ledger.serves(shown, wanted))
@@ -146,13 +148,13 @@ export class RolloutJudge {
     const { shown } = ledger
     const calmSince = Math.max(this.#hearing.wholeSince, ...attempts.map(({ sentAt }) => sentAt))
     if (world.timeline.now < calmSince + ROLLOUT_MS || shown.length < world.servers.length) return 'ER6'
-    const [{ server, fleet }] = shown as [Shown]
+    const [{ server, fleet }] = shown as [ShownRollouts]
     const running = fleet.rollouts.find(isRunning)
     if (running !== undefined) {
       const { mayDelay } = new Circumstances(world, this.#hearing, { server, sentAt: world.timeline.now - ROLLOUT_MS })
       return mayDelay ? 'ER4' : broken(`${running.reason} is still running`)
     }
-    const other = shown.find((one) => !ledger.serves(one, fleet.head))
+    const other = shown.find((entry) => !ledger.serves(entry, fleet.head))
     if (other !== undefined)
       return broken(
         `all hear each other, and ${other.server.name} has edition ${other.edition}, unlike the head of ${server.name}`,
@@ -165,21 +167,27 @@ export class RolloutJudge {
   }
 
   /** R3, for a rollout that was applied and is not in force. */
-  async #judgeLost(world: World, { server, fleet }: Shown, { id, reason, servers }: RolloutBody): Promise<Ruling> {
+  async #judgeLost(
+    world: World,
+    { server, fleet }: ShownRollouts,
+    { id, reason, servers }: RolloutBody,
+  ): Promise<Ruling> {
     const ledger = this.#ledger
     if (this.#wasCancelled(id)) return 'ER2'
     const wasSeen = ledger.doneAt
       .keys()
-      .some((later) => ledger.attemptOf(later).before.rollouts.some((one) => one.id === id && !isRunning(one)))
-    const agreed = servers.flatMap((one) => (one.state === 'agrees' ? one.server.split('/')[1]! : []))
+      .some((later) =>
+        ledger.attemptOf(later).before.rollouts.some((earlier) => earlier.id === id && !isRunning(earlier)),
+      )
+    const agreed = servers.flatMap((report) => (report.state === 'agrees' ? report.server.split('/')[1]! : []))
     const isGone = agreed.every((name) => LOSE_DISK.some((kind) => hasHad(world, kind, name, Number.POSITIVE_INFINITY)))
     if (isGone || wasSeen) return 'ER8'
-    const listed = fleet.rollouts.find((one) => one.id === id)
+    const listed = fleet.rollouts.find((rollout) => rollout.id === id)
     const problems = (await read(world, server, 'GET /api/v1/status'))!.body.problems
     if (listed === undefined || listed.phase === 'done' || !problems.some(({ message }) => message.includes(id)))
       return broken(`${reason} was applied, is not in force, and the status of ${server.name} does not name it`)
-    const isTip = listed.phase === 'lost' && !fleet.rollouts.some((one) => one.parent === id)
-    const winner = fleet.rollouts.find((one) => one.id === fleet.head)
+    const isTip = listed.phase === 'lost' && !fleet.rollouts.some((rollout) => rollout.parent === id)
+    const winner = fleet.rollouts.find((rollout) => rollout.id === fleet.head)
     const hadMore = agreed.length > (ledger.hearers.get(winner?.id ?? '') ?? agreed.length)
     return brokenBy(isTip && hadMore && `${reason} has lost to a rollout that fewer servers agreed to`)
   }
@@ -188,7 +196,7 @@ export class RolloutJudge {
   #wasCancelled(id: string): boolean {
     return this.#operators.attempts.some(
       ({ edition, before }) =>
-        edition === undefined && before.rollouts.some((one) => one.id === id && one.phase !== 'done'),
+        edition === undefined && before.rollouts.some((rollout) => rollout.id === id && rollout.phase !== 'done'),
     )
   }
 }

@@ -3,18 +3,18 @@ import type { ServerMachine } from '../../host/server-machine.ts'
 import { LOSE_DISK } from '../../world/faults.ts'
 import { ask, read } from '../../world/user.ts'
 import type { World } from '../../world/world.ts'
-import { BOOT_MS, type Change, type Edition, editionAt, fedAddress } from './editions.ts'
-import { type Attempt, isRunning, type Operators } from './operators.ts'
+import { BOOT_MS, type Edition, type EditionChange, editionAt, fedAddress } from './editions.ts'
+import { isRunning, type Operators, type RolloutAttempt } from './operators.ts'
 
 /** What one server shows at one moment. */
-export interface Shown {
+export interface ShownRollouts {
   readonly server: ServerMachine
   readonly edition: number
   readonly fleet: RolloutsBody
 }
 
 /** Every rollout that a server has listed, and the edition that it stands for by what its operator asked. */
-export class Ledger {
+export class AttemptLedger {
   readonly #operators: Operators
   readonly #rollouts = new Map<string, RolloutBody>()
   /** When some server first listed each rollout as done. */
@@ -28,7 +28,7 @@ export class Ledger {
   /** When each process first answered `fed` with its first machine. */
   readonly #fedAt = new Map<ServerMachine['process'], number>()
   /** Of the servers that answer now. */
-  shown: readonly Shown[] = []
+  shown: readonly ShownRollouts[] = []
 
   constructor(operators: Operators) {
     this.#operators = operators
@@ -40,7 +40,7 @@ export class Ledger {
         this.#fedAt.set(server.process, world.timeline.now)
     }
     if (this.#operators.attempts.length + this.#operators.edits.length === 0) return
-    const shown: Shown[] = []
+    const shown: ShownRollouts[] = []
     for (const server of world.servers) {
       const edition = editionAt(server)
       this.#noteOwn(world, server, edition)
@@ -64,11 +64,11 @@ export class Ledger {
   }
 
   /** The rollout that an attempt has begun, also if its operator got no response. */
-  rolloutOf({ reason }: Attempt): RolloutBody | undefined {
-    return this.#rollouts.values().find((one) => one.reason === reason)
+  rolloutOf({ reason }: RolloutAttempt): RolloutBody | undefined {
+    return this.#rollouts.values().find((rollout) => rollout.reason === reason)
   }
 
-  attemptOf(id: string): Attempt {
+  attemptOf(id: string): RolloutAttempt {
     return this.#operators.attempts.find(({ reason }) => reason === this.#rollouts.get(id)!.reason)!
   }
 
@@ -76,11 +76,11 @@ export class Ledger {
   editionOf(id: string | null): Edition | undefined {
     if (id === null) return undefined
     const { edition, before } = this.attemptOf(id)
-    return edition ?? this.editionOf(before.rollouts.find((one) => one.id === before.head)!.parent)
+    return edition ?? this.editionOf(before.rollouts.find((rollout) => rollout.id === before.head)!.parent)
   }
 
   /** Whether a server answers with what a rollout stands for. */
-  serves({ server, edition }: Shown, id: string | null): boolean {
+  serves({ server, edition }: ShownRollouts, id: string | null): boolean {
     const wanted = this.editionOf(id)
     return wanted === undefined ? this.#own.get(server)!.has(edition) : wanted.number === edition
   }
@@ -91,7 +91,7 @@ export class Ledger {
   }
 
   /** Whether some server may have read another change than these from its own file; by default other checks or pools. */
-  mayOwnAnother(than: readonly Change[] = ['only records']): boolean {
+  mayOwnAnother(than: readonly EditionChange[] = ['only records']): boolean {
     return this.#operators.edits.some(({ number, change }) => !than.includes(change) && this.mayOwn(number))
   }
 

@@ -1,14 +1,14 @@
 import type { RolloutBody, RolloutsBody } from '@windrose/api'
-import type { History } from '../../history.ts'
+import type { SimulatedHistory } from '../../history.ts'
 import type { ServerMachine } from '../../host/server-machine.ts'
 import { brokenBy } from '../../ruling.ts'
 import { revisionOf } from '../../world/configuration.ts'
 import { call, type Request, type Response } from '../../world/user.ts'
 import type { World } from '../../world/world.ts'
-import { type Change, type Edition, editionAt, settingsOf } from './editions.ts'
+import { type Edition, type EditionChange, editionAt, settingsOf } from './editions.ts'
 
 /** One run of `apply` or `rollback`, and what its operator has seen. */
-export interface Attempt {
+export interface RolloutAttempt {
   /** Its rollout has this reason, by which judges know it also if no response arrives. */
   readonly reason: string
   /** Undefined for a rollback. */
@@ -31,16 +31,16 @@ export interface Edit extends Edition {
 
 /** People who do what the commands do. The methods add steps. */
 export class Operators {
-  readonly attempts: Attempt[] = []
+  readonly attempts: RolloutAttempt[] = []
   readonly edits: Edit[] = []
-  readonly #history: History
+  readonly #history: SimulatedHistory
   #editions = 0
 
-  constructor(history: History) {
+  constructor(history: SimulatedHistory) {
     this.#history = history
   }
 
-  apply(atMs: number, at: string, change: Change, isOwnFile = false): void {
+  apply(atMs: number, at: string, change: EditionChange, isOwnFile = false): void {
     const edition = { number: ++this.#editions, change }
     const how = isOwnFile ? 'is written into the own file of' : 'is applied at'
     this.#step(
@@ -65,7 +65,7 @@ export class Operators {
     const edition: Edition = { number: ++this.#editions, change: 'only records' }
     this.#step(atMs, `edition ${edition.number} is written into the own file of ${at}, and reloaded`, async (world) => {
       const server = world.server(at)
-      if (this.edits.some((one) => one.server === server && one.to > world.timeline.now)) return
+      if (this.edits.some((edit) => edit.server === server && edit.to > world.timeline.now)) return
       const edit = this.#edit(world, server, edition)
       const { process } = server
       const served = editionAt(server)
@@ -88,7 +88,7 @@ export class Operators {
 
   #edit(world: World, server: ServerMachine, edition: Edition): Edit {
     const { now } = world.timeline
-    for (const one of this.edits) if (one.server === server) one.to = Math.min(one.to, now)
+    for (const edit of this.edits) if (edit.server === server) edit.to = Math.min(edit.to, now)
     world.configure(settingsOf(this.#history, edition), [server])
     const edit = { ...edition, server, from: now, to: Number.POSITIVE_INFINITY }
     this.edits.push(edit)
@@ -101,7 +101,7 @@ export class Operators {
       (await call<RolloutsBody>(world, server, { method: 'GET', path: 'rollouts' }))?.body
     const before = await list()
     if (before?.rollouts === undefined) return
-    const attempt: Attempt = {
+    const attempt: RolloutAttempt = {
       reason: `attempt ${this.attempts.length + 1}`,
       edition,
       server,

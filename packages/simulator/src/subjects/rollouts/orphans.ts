@@ -1,9 +1,9 @@
 import type { PlanBody } from '@windrose/api'
-import type { Draw } from '../../draw.ts'
-import { hasHad } from '../../evidence/hearing.ts'
-import { type History, WARM_MS } from '../../history.ts'
+import { hasHad } from '../../evidence/connectivity.ts'
+import { type SimulatedHistory, WARM_MS } from '../../history.ts'
 import type { ServerMachine } from '../../host/server-machine.ts'
 import { addressAt } from '../../layout.ts'
+import type { RandomStream } from '../../random-stream.ts'
 import { broken, brokenBy, KEPT } from '../../ruling.ts'
 import { revisionOf } from '../../world/configuration.ts'
 import { call, read } from '../../world/user.ts'
@@ -13,11 +13,11 @@ import { listAtOnce } from './ledger.ts'
 import { isRunning } from './operators.ts'
 
 /** Gives the service `legacy`, which some editions remove, a drain, a list and a token, and judges R6. */
-export function addOrphans(history: History, draw: Draw): void {
+export function addOrphans(history: SimulatedHistory, draw: RandomStream): void {
   const { layout, settings, steps, judges, busyMs } = history
   const site = layout.sites[0]!
-  const at = (one: string, host: number): string => addressAt(layout, one, SUBNET, host)
-  const pools = Object.fromEntries(layout.sites.map((one) => [one, [at(one, 1), at(one, 2)]]))
+  const at = (place: string, host: number): string => addressAt(layout, place, SUBNET, host)
+  const pools = Object.fromEntries(layout.sites.map((place) => [place, [at(place, 1), at(place, 2)]]))
   settings.services['legacy'] = { policy: 'all', pools }
   settings.tokens['scaler'] = { role: 'register', services: ['legacy'] }
   settings.tokens['reader'] = { role: 'read' }
@@ -70,9 +70,9 @@ async function referrersAt(world: World, server: ServerMachine): Promise<readonl
 }
 
 /** A plan names what it orphans and nothing else, and tokens only to an administrator. */
-async function judgePlan(history: History, world: World, server: ServerMachine, token: string): Promise<void> {
-  const look = async () => [editionAt(server), await referrersAt(world, server)] as const
-  const before = await look()
+async function judgePlan(history: SimulatedHistory, world: World, server: ServerMachine, token: string): Promise<void> {
+  const readState = async () => [editionAt(server), await referrersAt(world, server)] as const
+  const before = await readState()
   const files = revisionOf(world.layout, settingsOf(history, { number: 1, change: 'only records' }))
   const reply = await call<PlanBody>(world, server, {
     method: 'POST',
@@ -80,7 +80,7 @@ async function judgePlan(history: History, world: World, server: ServerMachine, 
     body: { revision: { files } },
     token,
   })
-  const [edition, referrers] = await look()
+  const [edition, referrers] = await readState()
   if (reply?.status !== 200 || edition === undefined || referrers === undefined) return
   if (String(before) !== String([edition, referrers])) return world.rule('R6', 'ER10')
   const wanted = lacksLegacy(edition) ? [] : referrers.filter((kind) => kind !== 'token' || token === 'operator')

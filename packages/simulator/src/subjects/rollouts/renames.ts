@@ -1,8 +1,8 @@
 import { Rtype } from '@windrose/dns'
-import type { Draw } from '../../draw.ts'
-import { type History, WARM_MS } from '../../history.ts'
+import { type SimulatedHistory, WARM_MS } from '../../history.ts'
 import type { ServerMachine } from '../../host/server-machine.ts'
 import { addressAt } from '../../layout.ts'
+import type { RandomStream } from '../../random-stream.ts'
 import { brokenBy } from '../../ruling.ts'
 import { resolve } from '../../world/resolver.ts'
 import { call, read } from '../../world/user.ts'
@@ -13,7 +13,7 @@ import { editionAt, renamedIn } from './editions.ts'
  * Adds the service `store`, which most editions rename, and `twin`, which has the same primary. Somebody takes the primary of `store`
  * out at some time, under the name that the asked server has. It judges R6.
  */
-export function addRenames({ layout, settings, steps, judges, busyMs }: History, draw: Draw): void {
+export function addRenames({ layout, settings, steps, judges, busyMs }: SimulatedHistory, draw: RandomStream): void {
   const [site, other] = layout.sites as [string, string]
   const primary = addressAt(layout, site, SUBNET, HOST)
   const standby = addressAt(layout, other, SUBNET, HOST)

@@ -51,7 +51,9 @@ test('a drain follows two renames and a rollback, also on a server that is rebui
     operators.apply(40_000, 'ns3', 'only records')
     operators.rollBack(50_000, 'ns1')
     const run = ({ servers }) => {
-      answers = servers.map((one) => ['store', 'twin'].map((name) => resolve(one, name, Rtype.A).records.join()))
+      answers = servers.map((machine) =>
+        ['store', 'twin'].map((name) => resolve(machine, name, Rtype.A).records.join()),
+      )
     }
     history.steps.push({ atMs: 61_000, text: '', run })
   })

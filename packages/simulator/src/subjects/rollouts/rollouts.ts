@@ -1,6 +1,6 @@
-import type { Draw } from '../../draw.ts'
-import { faultStep, type History, type Subject, WARM_MS } from '../../history.ts'
+import { faultStep, type SimulatedHistory, type Subject, WARM_MS } from '../../history.ts'
 import { addressAt } from '../../layout.ts'
+import type { RandomStream } from '../../random-stream.ts'
 import { call } from '../../world/user.ts'
 import type { World } from '../../world/world.ts'
 import {
@@ -8,7 +8,7 @@ import {
   addFenced,
   addFirstEdition,
   BOOT_MS,
-  type Change,
+  type EditionChange,
   EMPTYING,
   EMPTYING_FENCE,
   fedAddress,
@@ -55,7 +55,7 @@ export const ROLLOUTS: Subject = {
 }
 
 /** Adds the first edition, the first machine of `fed`, and the judge. */
-export function addRollouts(history: History, hasBrokenGuarantee = false): Operators {
+export function addRollouts(history: SimulatedHistory, hasBrokenGuarantee = false): Operators {
   const operators = new Operators(history)
   addFirstEdition(history, hasBrokenGuarantee)
   const judge = new RolloutJudge(history, operators)
@@ -65,7 +65,7 @@ export function addRollouts(history: History, hasBrokenGuarantee = false): Opera
 }
 
 /** At any time some machine has not been probed yet. */
-export function addChurn({ steps }: History, at: string): void {
+export function addChurn({ steps }: SimulatedHistory, at: string): void {
   const join = (world: World, host: number): void => {
     void register(world, at, host)
     world.timeline.after(BOOT_MS - 2000, () => join(world, host + 1))
@@ -74,7 +74,7 @@ export function addChurn({ steps }: History, at: string): void {
 }
 
 /** From `atMs` on, for three seconds, one name after the other loses its only machine. So that happens at each stage of a rollout. */
-export function addRemovals({ layout, settings, steps }: History, at: string, atMs: number): void {
+export function addRemovals({ layout, settings, steps }: SimulatedHistory, at: string, atMs: number): void {
   const site = layout.sites[0]!
   for (let i = 0; i < 40; i++) {
     const name = `job${i}`
@@ -91,7 +91,7 @@ export function addRemovals({ layout, settings, steps }: History, at: string, at
 }
 
 /** A third of the probes of `busy` time out. */
-export function addBrownOut(history: History, atMs: number, forMs: number): void {
+export function addBrownOut(history: SimulatedHistory, atMs: number, forMs: number): void {
   const addresses = addBusy(history)
   const run = ({ network }: World): void => {
     for (const address of addresses) network.origins.set(address, 'patchy', forMs)
@@ -105,13 +105,15 @@ function register(world: World, at: string, host: number): Promise<unknown> {
 }
 
 /** Adds a few steps from a time on, and returns how long they take. */
-type Scene = (history: History, operators: Operators, draw: Draw, atMs: number) => number
+type Scene = (history: SimulatedHistory, operators: Operators, draw: RandomStream, atMs: number) => number
 
-const anyServer = ({ layout }: History, draw: Draw): string => draw.pick(layout.servers).name
+const anyServer = ({ layout }: SimulatedHistory, draw: RandomStream): string => draw.pick(layout.servers).name
 
 const apply: Scene = (history, operators, draw, atMs) => {
-  const change = draw.pick(draw.pick<readonly Change[]>([ROUTINE, ROUTINE, WRONG_CHECKS, EMPTYING, EMPTYING_FENCE]))
-  if (EMPTYING_FENCE.some((one) => one === change)) addFenced(history)
+  const change = draw.pick(
+    draw.pick<readonly EditionChange[]>([ROUTINE, ROUTINE, WRONG_CHECKS, EMPTYING, EMPTYING_FENCE]),
+  )
+  if (EMPTYING_FENCE.some((emptying) => emptying === change)) addFenced(history)
   operators.apply(atMs, anyServer(history, draw), change, draw.chance(0.3))
   return 8000
 }

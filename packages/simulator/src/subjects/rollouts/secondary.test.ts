@@ -1,4 +1,4 @@
-import { beginHistory, faultStep, type Step } from '../../history.ts'
+import { beginHistory, faultStep, type HistoryStep } from '../../history.ts'
 import { layoutOf } from '../../layout.ts'
 import { play } from '../../play.ts'
 import { FLEET } from '../../world/faults.ts'
@@ -8,7 +8,11 @@ import { Operators } from './operators.ts'
 import { addSecondary } from './secondary.ts'
 
 /** Returns the editions that a secondary of all servers has had. */
-async function editionsOf(endMs: number, steps: Step[], operate: (operators: Operators) => void): Promise<string> {
+async function editionsOf(
+  endMs: number,
+  steps: HistoryStep[],
+  operate: (operators: Operators) => void,
+): Promise<string> {
   const history = beginHistory(1, layoutOf(['ams', 'ord'], { isSigned: true }), 60_000)
   addFirstEdition(history, false)
   addSecondary(history)

@@ -1,22 +1,26 @@
-import type { Draw } from '../../draw.ts'
-import { BAD_STORE, type Hearing, hearingOf, REJOIN_MS } from '../../evidence/hearing.ts'
-import { faultStep, type History, WARM_MS } from '../../history.ts'
+import { BAD_STORE, type Connectivity, connectivityOf, REJOIN_MS } from '../../evidence/connectivity.ts'
+import { faultStep, type SimulatedHistory, WARM_MS } from '../../history.ts'
 import type { ServerMachine } from '../../host/server-machine.ts'
 import { OUTSIDE } from '../../layout.ts'
+import type { RandomStream } from '../../random-stream.ts'
 import { broken, brokenBy, KEPT, type Ruling } from '../../ruling.ts'
 import { SECONDARIES, transferWithSerial } from '../../world/resolver.ts'
 import type { World } from '../../world/world.ts'
 import type { Operators } from './operators.ts'
 
 /** Gives the zone a secondary that has all servers as primaries, and judges R7. */
-export function addSecondary(history: History): void {
+export function addSecondary(history: SimulatedHistory): void {
   history.settings.zone['secondaries'] = SECONDARIES
-  const judge = new SecondaryJudge(hearingOf(history))
+  const judge = new SecondaryJudge(connectivityOf(history))
   history.judges.push((world) => judge.judge(world))
 }
 
 /** The first server of a rollout dies for good, after the secondary has taken its trial. Nothing changes afterwards. */
-export function addLastTrial({ layout, steps, busyMs }: History, operators: Operators, draw: Draw): void {
+export function addLastTrial(
+  { layout, steps, busyMs }: SimulatedHistory,
+  operators: Operators,
+  draw: RandomStream,
+): void {
   const at = draw.pick(layout.servers).name
   const atMs = WARM_MS + busyMs
   operators.apply(atMs, at, 'a check that fails')
@@ -35,7 +39,7 @@ interface Given {
 }
 
 class SecondaryJudge {
-  readonly #hearing: Hearing
+  readonly #hearing: Connectivity
   readonly #given = new Map<number, Given[]>()
   /** What each server gives out now. `since` is when its content last changed. */
   readonly #served = new Map<ServerMachine, { readonly copy: Given; readonly since: number }>()
@@ -47,7 +51,7 @@ class SecondaryJudge {
   /** When all last had the same serial, or were not yet expected to. */
   #agreedAt = 0
 
-  constructor(hearing: Hearing) {
+  constructor(hearing: Connectivity) {
     this.#hearing = hearing
   }
 
@@ -71,7 +75,7 @@ class SecondaryJudge {
     if (copy === undefined) return undefined
     const content = copy.records.toSorted().join()
     const rivals = this.#given.get(copy.serial) ?? []
-    const known = rivals.find((one) => one.content === content)
+    const known = rivals.find((rival) => rival.content === content)
     if (known !== undefined) return known
     const given = { ...copy, content, server, at: world.timeline.now, isKnown: false }
     this.#given.set(copy.serial, [...rivals, given])
@@ -84,7 +88,7 @@ class SecondaryJudge {
     const { network, layout, timeline } = world
     const running = world.servers.filter(({ process }) => process?.isAlive)
     const heardSince = Math.max(
-      ...running.flatMap((one) => running.map((other) => this.#hearing.sureSince(one, other))),
+      ...running.flatMap((server) => running.map((other) => this.#hearing.sureSince(server, other))),
     )
     const hasStore = ({ member }: ServerMachine) => layout.stores.some((store) => network.reachesStore(member, store))
     const isStoreBad = !running.every(hasStore) || network.faultsWithin(0).some(({ kind }) => BAD_STORE.includes(kind))
@@ -135,7 +139,9 @@ function judgeSerial(world: World, given: Given, rivals: readonly Given[]): Ruli
   if (hasHadWrongClock(world)) return 'ER12'
   if (serial > secondsAt(world, at) + LEAD_SECONDS)
     return broken(`${server.name} has the serial ${serial}, far ahead of the clock`)
-  const rival = rivals.find((one) => one.server === server || !isOfItsTime(world, one) || !isOfItsTime(world, given))
+  const rival = rivals.find(
+    (candidate) => candidate.server === server || !isOfItsTime(world, candidate) || !isOfItsTime(world, given),
+  )
   if (rival === undefined) return rivals.length === 0 ? KEPT : 'ER11'
   return broken(
     `${server.name} gives out ${formatOwn(given, rival)} with the serial that ${rival.server.name} gave to ${formatOwn(rival, given)}`,

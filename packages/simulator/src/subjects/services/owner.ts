@@ -1,27 +1,27 @@
 import { BEAT_MS } from '@windrose/system'
-import type { Draw } from '../../draw.ts'
-import { hasHad, type Moment } from '../../evidence/hearing.ts'
-import { type History, WARM_MS } from '../../history.ts'
+import { hasHad, type SourceMoment } from '../../evidence/connectivity.ts'
+import { type SimulatedHistory, WARM_MS } from '../../history.ts'
 import type { ServerMachine } from '../../host/server-machine.ts'
 import { OUTSIDE } from '../../layout.ts'
+import type { RandomStream } from '../../random-stream.ts'
 import type { Request } from '../../world/user.ts'
 import type { World } from '../../world/world.ts'
-import { Ledger, send } from '../sources/ledger.ts'
-import type { Pool } from './services.ts'
+import { send, WriteLedger } from '../sources/ledger.ts'
+import type { DrawnPool } from './services.ts'
 
 /** Whether a server has an endpoint. One whose lease has `lapsed` may be gone, or be a last resort. */
 export type Listing = 'listed' | 'unready' | 'lapsed' | 'removed'
 
 /** The team that lists and drains the endpoints of one pool, always at the same server. */
-export class Owner {
-  readonly #history: History
-  readonly #pool: Pool
+export class EndpointOwner {
+  readonly #history: SimulatedHistory
+  readonly #pool: DrawnPool
   readonly #server: string
-  readonly #lists = new Ledger()
-  readonly #drains = new Ledger()
+  readonly #lists = new WriteLedger()
+  readonly #drains = new WriteLedger()
   #isRenewing = true
 
-  constructor(history: History, pool: Pool, server: string) {
+  constructor(history: SimulatedHistory, pool: DrawnPool, server: string) {
     this.#history = history
     this.#pool = pool
     this.#server = server
@@ -30,7 +30,7 @@ export class Owner {
   }
 
   /** Adds a drain, and changes of the list. */
-  drawSteps(draw: Draw): void {
+  drawSteps(draw: RandomStream): void {
     const { feed, addresses } = this.#pool
     const atMs = WARM_MS + draw.between(0, this.#history.busyMs - 30_000)
     if (draw.chance(0.12)) this.drain(WARM_MS + draw.between(0, 20_000))
@@ -75,7 +75,7 @@ export class Owner {
   }
 
   /** Call it twice a second. */
-  observe(moment: Moment): void {
+  observe(moment: SourceMoment): void {
     // Older renewals make no difference, and each takes time to compare.
     this.#lists.writes = this.#lists.writes.slice(-LEASE_MS / RENEW_MS - 1)
     this.#lists.spread(moment)
@@ -117,7 +117,7 @@ export class Owner {
     }
   }
 
-  #send(world: World, ledger: Ledger, addresses: readonly string[], request: Request): Promise<void> {
+  #send(world: World, ledger: WriteLedger, addresses: readonly string[], request: Request): Promise<void> {
     const server = world.server(this.#server)
     return ledger.record(world, server, OUTSIDE, { addresses }, send(world, server, request))
   }

@@ -1,6 +1,6 @@
 import { BEAT_MS } from '@windrose/system'
 import type { Contacts } from '../../evidence/contacts.ts'
-import type { History } from '../../history.ts'
+import type { SimulatedHistory } from '../../history.ts'
 import type { ServerMachine } from '../../host/server-machine.ts'
 import { OUTSIDE, siteOf, somebodyAt } from '../../layout.ts'
 import { CALL_MS, call } from '../../world/user.ts'
@@ -31,7 +31,7 @@ export class Pusher {
   #run: { readonly from: number; readonly to: number } | undefined
   #acknowledgedAt = Number.NEGATIVE_INFINITY
 
-  constructor({ preparations }: History, address: string, receiver: string) {
+  constructor({ preparations }: SimulatedHistory, address: string, receiver: string) {
     this.#address = address
     this.#receiver = receiver
     preparations.push((world) => void this.#keepPushing(world))

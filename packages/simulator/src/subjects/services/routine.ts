@@ -1,8 +1,8 @@
 import { formatSpan } from '@windrose/text'
-import type { Draw } from '../../draw.ts'
-import { type History, type Step, WARM_MS } from '../../history.ts'
-import type { Condition } from '../../world/origins.ts'
-import { CHECKS, machinesOf, type Pool, type Service } from './services.ts'
+import { type HistoryStep, type SimulatedHistory, WARM_MS } from '../../history.ts'
+import type { RandomStream } from '../../random-stream.ts'
+import type { OriginCondition } from '../../world/origins.ts'
+import { CHECKS, type DrawnPool, type DrawnService, machinesOf } from './services.ts'
 import { HEARD_MS } from './votes.ts'
 
 /*
@@ -10,7 +10,7 @@ import { HEARD_MS } from './votes.ts'
  */
 
 /** Adds one or two kinds of trouble to a service. All of it ends with the busy time. */
-export function addRoutine({ steps, busyMs }: History, service: Service, draw: Draw): void {
+export function addRoutine({ steps, busyMs }: SimulatedHistory, service: DrawnService, draw: RandomStream): void {
   const endMs = WARM_MS + busyMs
   for (const plot of draw.some(PLOTS, draw.pick([1, 1, 1, 2]))) {
     for (const spell of plot(service, WARM_MS + draw.between(0, 10_000), draw)) {
@@ -23,13 +23,13 @@ export function addRoutine({ steps, busyMs }: History, service: Service, draw: D
 /** Some origins are in a condition for a time. */
 export interface Spell {
   readonly addresses: readonly string[]
-  readonly condition: Condition
+  readonly condition: OriginCondition
   readonly atMs: number
   readonly forMs: number
 }
 
 /** Returns the step that puts some addresses into a condition for a while. */
-export function spellStep({ addresses, condition, atMs, forMs }: Spell): Step {
+export function spellStep({ addresses, condition, atMs, forMs }: Spell): HistoryStep {
   return {
     atMs,
     text: `${addresses.join(' ')}: ${condition} for ${formatSpan(forMs)}`,
@@ -39,10 +39,15 @@ export function spellStep({ addresses, condition, atMs, forMs }: Spell): Step {
   }
 }
 
-type Plot = (service: Service, atMs: number, draw: Draw) => readonly Spell[]
+type Plot = (service: DrawnService, atMs: number, draw: RandomStream) => readonly Spell[]
 
 /** Restarts a third of a pool at a time, again and again. All servers see each batch up before the next one stops. */
-export function rollingDeploys({ check }: Service, pool: Pool, atMs: number, rounds: number): readonly Spell[] {
+export function rollingDeploys(
+  { check }: DrawnService,
+  pool: DrawnPool,
+  atMs: number,
+  rounds: number,
+): readonly Spell[] {
   const { fallMs, riseMs } = CHECKS[check]
   const machines = machinesOf(pool)
   const size = Math.max(1, Math.floor(machines.length / 3))

@@ -1,14 +1,14 @@
-import type { Draw } from '../../draw.ts'
-import type { History } from '../../history.ts'
-import { addressAt, type Layout } from '../../layout.ts'
+import type { SimulatedHistory } from '../../history.ts'
+import { addressAt, type FleetLayout } from '../../layout.ts'
+import type { RandomStream } from '../../random-stream.ts'
 import { GRAY_KEYS } from '../../world/configuration.ts'
 import type { Family } from '../../world/user.ts'
 
 /** A service as the judges know it. It is steered under its own name. */
-export interface Service {
+export interface DrawnService {
   readonly name: string
   /** In the order of `failover`. */
-  readonly pools: readonly Pool[]
+  readonly pools: readonly DrawnPool[]
   readonly policy: 'failover' | 'manual' | 'nearest' | 'all'
   readonly check: CheckName
   /** With a push check: each endpoint reports to every server, as the manual advises. */
@@ -22,7 +22,7 @@ export interface Service {
 }
 
 /** The endpoints of a drawn service at one site. */
-export interface Pool {
+export interface DrawnPool {
   /** The service in whose `pools` the endpoints are written. For a nested pool that is the inner one. */
   readonly owner: string
   readonly site: string
@@ -35,14 +35,14 @@ export interface Pool {
 }
 
 /** The users of one service and one family at one site. */
-export interface Client {
-  readonly service: Service
+export interface DrawnClient {
+  readonly service: DrawnService
   readonly family: Family
   readonly site: string
   /** The area of its fence. */
   readonly area: string | undefined
   /** The pools that it may use, in the order of `failover`. */
-  readonly pools: readonly Pool[]
+  readonly pools: readonly DrawnPool[]
   /** Their addresses of its family. */
   readonly addresses: readonly string[]
 }
@@ -74,16 +74,16 @@ function probed(intervalMs: number, keys: object, times: Omit<Timing, 'intervalM
 
 /** Each feature is drawn by itself, so that any two of them meet in some service. */
 export function drawService(
-  layout: Layout,
+  layout: FleetLayout,
   number: number,
-  draw: Draw,
+  draw: RandomStream,
   sizes: readonly number[] = POOL_SIZES,
-): Service {
+): DrawnService {
   const name = `team${number}`
   const sites = draw.some(layout.sites, draw.pick([1, 2, 2, 2, 2, 3, 3]))
   const policy = draw.pick(['failover', 'failover', 'manual', 'manual', 'nearest', 'all'] as const)
   const hasIpv6 = draw.chance(0.35)
-  const pools = sites.map((site): Pool => {
+  const pools = sites.map((site): DrawnPool => {
     const count = draw.pick(sizes)
     const hosts = Array.from({ length: count }, (_, i) => i + 1)
     const ipv4 = (host: number): string => addressAt(layout, site, FIRST_SUBNET + number, host)
@@ -117,7 +117,10 @@ const POOL_SIZES = [1, 1, 1, 2, 2, 3, 3, 3, 4, 6]
 const FIRST_SUBNET = 200
 
 /** Writes a service into the configuration. */
-export function configure({ layout, settings, addresses, preparations }: History, service: Service): void {
+export function configure(
+  { layout, settings, addresses, preparations }: SimulatedHistory,
+  service: DrawnService,
+): void {
   const { name, pools, policy, check, panic, missingFamily, fence } = service
   const common = { checks: [check], panic, missing_family: missingFamily }
   const written = pools.map(({ owner, site, addresses: own, feed, minHealthy, spare }) => {
@@ -140,12 +143,12 @@ export function configure({ layout, settings, addresses, preparations }: History
   settings.zone.steer[name] = name
 }
 
-function areaOf(layout: Layout, site: string): string {
+function areaOf(layout: FleetLayout, site: string): string {
   return `${addressAt(layout, site, 255, 0)}/24`
 }
 
 /** The clients at the site of the fence and at one other site, for each family that the service has. */
-export function clientsOf({ layout }: Pick<History, 'layout'>, service: Service): readonly Client[] {
+export function clientsOf({ layout }: Pick<SimulatedHistory, 'layout'>, service: DrawnService): readonly DrawnClient[] {
   const { fence } = service
   const free = [...service.pools.map(({ site }) => site), ...layout.sites].find((site) => site !== fence?.clients)!
   const families = new Set(service.pools.flatMap(({ addresses }) => addresses.map(familyOf)))
@@ -160,7 +163,7 @@ export function clientsOf({ layout }: Pick<History, 'layout'>, service: Service)
 }
 
 /** The pools of a client from best to worst, as far as the judges know their order. */
-export function preferenceOf({ service, pools, site }: Client): readonly Pool[] {
+export function preferenceOf({ service, pools, site }: DrawnClient): readonly DrawnPool[] {
   // `geo.networks` gives each client its own site first, in `nearest` and in a geo step.
   if (service.fence !== undefined || service.policy === 'nearest') {
     const own = pools.filter((pool) => pool.site === site)
@@ -175,12 +178,12 @@ export function familyOf(address: string): Family {
 }
 
 /** Returns the addresses of one family in a pool. */
-export function addressesOf({ addresses }: Pool, family: Family): readonly string[] {
+export function addressesOf({ addresses }: DrawnPool, family: Family): readonly string[] {
   return addresses.filter((address) => familyOf(address) === family)
 }
 
 /** The addresses of each machine of a pool. */
-export function machinesOf({ addresses, spare }: Pool): readonly (readonly string[])[] {
+export function machinesOf({ addresses, spare }: DrawnPool): readonly (readonly string[])[] {
   const working = addresses.filter((address) => address !== spare)
   const hostOf = (address: string): string | undefined => address.split(/[.:]/).at(-1)
   return [...new Set(working.map(hostOf))].map((host) => working.filter((address) => hostOf(address) === host))

@@ -1,7 +1,7 @@
-import type { Draw } from '../../draw.ts'
 import { SETTLE_ALL_MS, SETTLE_MS } from '../../evidence/truth.ts'
-import type { History } from '../../history.ts'
+import type { SimulatedHistory } from '../../history.ts'
 import { addressAt } from '../../layout.ts'
+import type { RandomStream } from '../../random-stream.ts'
 
 /** A service with static pools. It is steered under its own name. */
 export interface Steered {
@@ -16,21 +16,21 @@ export interface Steered {
 export const INIT_CHECK: object = { type: 'tcp', port: 443, interval: '5s', fast_interval: '1s' }
 
 /** The address of `web` at each site. */
-export function webAddresses({ layout }: Pick<History, 'layout'>): readonly string[] {
+export function webAddresses({ layout }: Pick<SimulatedHistory, 'layout'>): readonly string[] {
   return layout.sites.map((site) => addressAt(layout, site, 0, 1))
 }
 
-function webPools(history: History): Record<string, string[]> {
+function webPools(history: SimulatedHistory): Record<string, string[]> {
   return Object.fromEntries(webAddresses(history).map((address, i) => [history.layout.sites[i]!, [address]]))
 }
 
-function steer({ settings }: History, name: string, service: object): void {
+function steer({ settings }: SimulatedHistory, name: string, service: object): void {
   settings.services[name] = service
   settings.zone.steer[name] = name
 }
 
 /** `web` has one endpoint at each site and answers with all that are up, so its answers show every verdict. */
-export function addWeb(history: History): Steered {
+export function addWeb(history: SimulatedHistory): Steered {
   const own = webAddresses(history)
   for (const address of own) history.addresses.push(address)
   steer(history, 'web', { policy: 'all', checks: ['tcp'], on_all_down: 'servfail', pools: webPools(history) })
@@ -38,12 +38,12 @@ export function addWeb(history: History): Steered {
 }
 
 /** `held` has the endpoints of `web`, and manual failback. */
-export function addHeld(history: History): void {
+export function addHeld(history: SimulatedHistory): void {
   steer(history, 'held', { policy: { failover: { failback: 'manual' } }, checks: ['tcp'], pools: webPools(history) })
 }
 
 /** `app` is drawn: its sites, pools, policy and check, and perhaps a fence, an inner service and capacities. */
-export function addApp(history: History, draw: Draw): Steered {
+export function addApp(history: SimulatedHistory, draw: RandomStream): Steered {
   const { layout, settings } = history
   const sites = draw.some(layout.sites, draw.pick([1, 2, 2, 2, 3, 3]))
   const own = new Map(
@@ -75,13 +75,13 @@ export function addApp(history: History, draw: Draw): Steered {
   steer(history, 'app', { policy: areas ? [{ geo: { areas } }, policy] : policy, ...checks, pools, capacity })
   return {
     name: 'app',
-    allowedAt: (site) => (site === fence?.clients ? fence.sites : sites).flatMap((one) => own.get(one)!),
+    allowedAt: (site) => (site === fence?.clients ? fence.sites : sites).flatMap((allowed) => own.get(allowed)!),
     settleMs: check === 'tcp' ? SETTLE_MS : SETTLE_ALL_MS,
   }
 }
 
 /** `leased` is like `web`, but its pool at one site is empty. Returns the address that may register there. */
-export function addLeased(history: History, site: string): string {
+export function addLeased(history: SimulatedHistory, site: string): string {
   const address = addressAt(history.layout, site, 0, 20)
   history.addresses.push(address)
   steer(history, 'leased', { policy: 'all', checks: ['tcp'], pools: { ...webPools(history), [site]: [] } })

@@ -1,6 +1,6 @@
 import { BEAT_MS, SILENCE_MS } from '@windrose/system'
 import type { Contacts } from '../../evidence/contacts.ts'
-import type { Machine } from '../../host/machine.ts'
+import type { SimulatedMachine } from '../../host/machine.ts'
 import type { SimulatedProcess } from '../../host/process.ts'
 import { OUTSIDE } from '../../layout.ts'
 import type { World } from '../../world/world.ts'
@@ -47,7 +47,7 @@ type Vote = number
 export class Votes {
   readonly #timings: ReadonlyMap<string, Timing>
   readonly #contacts: Contacts
-  readonly #probers = new Map<Machine, Prober>()
+  readonly #probers = new Map<SimulatedMachine, Prober>()
   readonly #everPassed = new Set<string>()
   readonly #areNamed: boolean
   #now = 0
@@ -60,7 +60,10 @@ export class Votes {
   }
 
   /** Call it twice a second. `isProbed` tells whether a machine surely has an address among its targets. */
-  observe({ machines, network, timeline }: World, isProbed: (machine: Machine, address: string) => boolean): void {
+  observe(
+    { machines, network, timeline }: World,
+    isProbed: (machine: SimulatedMachine, address: string) => boolean,
+  ): void {
     for (const machine of machines) {
       const { process, member, name } = machine
       const prober = this.#proberOf(machine)
@@ -91,7 +94,7 @@ export class Votes {
   }
 
   /** Undefined if the votes may say one thing or another, or nothing. */
-  resultAt(server: Machine, address: string): Result | undefined {
+  resultAt(server: SimulatedMachine, address: string): Result | undefined {
     const { fallMs, riseMs } = this.#timings.get(address)!
     const places = new Map<string, [worst: Vote, best: Vote]>()
     let mayBeSeenUp = false
@@ -117,7 +120,7 @@ export class Votes {
       mayBeSeenDown ||= mayBeDown
       hasFailed ||= isVoting && (machine === server || sentAt - blindAt >= DETAILS_MS)
     }
-    const count = (side: 0 | 1): Vote => places.values().reduce((sum, one) => sum + weigh(one[side]), 0)
+    const count = (side: 0 | 1): Vote => places.values().reduce((sum, place) => sum + weigh(place[side]), 0)
     if (count(0) > 0) return 'up'
     if (count(1) < 0) return mayBeSeenUp ? 'disputed' : 'down'
     if (!this.#everPassed.has(address)) return hasFailed ? 'never' : undefined
@@ -125,11 +128,11 @@ export class Votes {
   }
 
   /** Whether a server votes an address down itself, if it fails. */
-  hasSeenUp(server: Machine, address: string): boolean {
+  hasSeenUp(server: SimulatedMachine, address: string): boolean {
     return this.#proberOf(server).outcomes.get(address)!.hasSeenUp
   }
 
-  #proberOf(machine: Machine): Prober {
+  #proberOf(machine: SimulatedMachine): Prober {
     if (!this.#probers.has(machine)) {
       const outcomes = new Map(this.#timings.keys().map((address) => [address, new Outcomes()]))
       this.#probers.set(machine, { process: undefined, livedMs: 0, outcomes })

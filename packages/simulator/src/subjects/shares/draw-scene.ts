@@ -1,13 +1,13 @@
-import type { Draw } from '../../draw.ts'
+import type { RandomStream } from '../../random-stream.ts'
 import type { GrayFailure } from '../../world/gray-failure.ts'
-import type { Condition } from '../../world/origins.ts'
-import { CHECKS, type CheckName, type Origin, type Scene } from './scene.ts'
+import type { OriginCondition } from '../../world/origins.ts'
+import { CHECKS, type CheckName, type Origin, type ShareScene } from './scene.ts'
 
-const CONDITIONS: readonly Condition[] = ['restarting', 'erring', 'overloaded', 'off']
+const CONDITIONS: readonly OriginCondition[] = ['restarting', 'erring', 'overloaded', 'off']
 const POLICIES = [['failover'], ['failover'], ['nearest'], ['failover', 'weighted'], ['weighted'], ['all']]
 
 /** A healthy service. Its first pool has at least so many machines, and it has at least so many other pools. */
-function drawShape(draw: Draw, minSize: number, minOthers: number): Scene {
+function drawShape(draw: RandomStream, minSize: number, minOthers: number): ShareScene {
   const policy = draw.pick(POLICIES)
   const hasWeights = draw.chance(policy.includes('weighted') ? 0.8 : 0.15)
   const sizes = [
@@ -18,13 +18,13 @@ function drawShape(draw: Draw, minSize: number, minOthers: number): Scene {
   return { policy, pools: sizes.map((length) => Array.from({ length }, drawOrigin)), hasSource: draw.chance(0.25) }
 }
 
-function withFirstPool(scene: Scene, change: (host: number, size: number) => Origin): Scene {
+function withFirstPool(scene: ShareScene, change: (host: number, size: number) => Origin): ShareScene {
   const [first, ...others] = scene.pools
-  return { ...scene, pools: [first!.map((one, host) => ({ ...one, ...change(host, first!.length) })), ...others] }
+  return { ...scene, pools: [first!.map((origin, host) => ({ ...origin, ...change(host, first!.length) })), ...others] }
 }
 
 /** The machines of the first pool crash in turn, or one fails beside neighbours in any state. */
-export function drawTrouble(draw: Draw, effects: readonly GrayFailure['effect'][]): Scene {
+export function drawTrouble(draw: RandomStream, effects: readonly GrayFailure['effect'][]): ShareScene {
   const condition = draw.pick(CONDITIONS)
   const shape = drawShape(draw, 1, 0)
   if (draw.chance(0.2)) {
@@ -52,7 +52,7 @@ export function drawTrouble(draw: Draw, effects: readonly GrayFailure['effect'][
 }
 
 /** What A9 promises not to page, by name. */
-export const QUIET_PLOTS: Readonly<Record<string, (draw: Draw, check: CheckName) => Scene>> = {
+export const QUIET_PLOTS: Readonly<Record<string, (draw: RandomStream, check: CheckName) => ShareScene>> = {
   failover: (draw) => {
     const outage = { condition: draw.pick(CONDITIONS), afterMs: draw.between(0, 30_000) }
     const count = draw.pick([1, 6, 6])
@@ -83,6 +83,11 @@ export const QUIET_PLOTS: Readonly<Record<string, (draw: Draw, check: CheckName)
 }
 
 /** A scene of one of QUIET_PLOTS. */
-export function drawQuiet(draw: Draw, plot: string, check: CheckName, ttlSeconds: number | undefined): Scene {
+export function drawQuiet(
+  draw: RandomStream,
+  plot: string,
+  check: CheckName,
+  ttlSeconds: number | undefined,
+): ShareScene {
   return { ...QUIET_PLOTS[plot]!(draw, check), check, ttlSeconds, isQuiet: true }
 }

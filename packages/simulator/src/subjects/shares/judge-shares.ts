@@ -1,7 +1,7 @@
 import type { StatusBody } from '@windrose/api'
-import { type Notice, namesService, noticesOf, openPages, RANK_MS } from '../../evidence/notice.ts'
-import { statusOf } from '../../evidence/truth.ts'
-import { formatTime, type History } from '../../history.ts'
+import { type ArrivedNotice, namesService, noticesOf, openPages, RANK_MS } from '../../evidence/notice.ts'
+import { readServerStatus } from '../../evidence/truth.ts'
+import { formatTimelineTime, type SimulatedHistory } from '../../history.ts'
 import type { ServerMachine } from '../../host/server-machine.ts'
 import { broken, brokenBy, KEPT } from '../../ruling.ts'
 import type { World } from '../../world/world.ts'
@@ -19,7 +19,7 @@ export interface Observed extends Staged {
 type Problems = ReadonlyMap<ServerMachine, StatusBody['problems']>
 
 /** Adds the judges of A9. The services must be all that the history has, because they share an alert. */
-export function judgeShares(history: History, services: readonly Observed[]): void {
+export function judgeShares(history: SimulatedHistory, services: readonly Observed[]): void {
   const judges = services.map((service) => new ShareJudge(service, repairedAt(history)))
   history.judges.push(async (world) => {
     const { now } = world.timeline
@@ -27,7 +27,7 @@ export function judgeShares(history: History, services: readonly Observed[]): vo
     if (now < FAILS_AT || now % EVERY_MS !== 0) return
     const problems = new Map<ServerMachine, StatusBody['problems']>()
     for (const server of world.servers) {
-      const status = await statusOf(world, server)
+      const status = await readServerStatus(world, server)
       if (status !== undefined) problems.set(server, status.problems)
     }
     for (const judge of judges) judge.judge(world, problems)
@@ -44,7 +44,7 @@ function judgeEstimate(world: World, { name, users, estimates, intervalMs, check
   const tolerance = 0.05 + 3 * Math.sqrt((truth * (1 - truth) * intervalMs) / forMs)
   for (const [server, { share, coveredMs }] of estimates.all) {
     const hasGap = Math.abs(forMs - coveredMs) > START_MS + checkMs
-    const gap = `${server} has an estimate of ${name} for ${formatTime(coveredMs)} of ${formatTime(forMs)}`
+    const gap = `${server} has an estimate of ${name} for ${formatTimelineTime(coveredMs)} of ${formatTimelineTime(forMs)}`
     const error = `${formatShare(truth)} of the requests to ${name} failed, but ${server} estimates ${formatShare(share)}`
     world.rule('A9 estimate', brokenBy(hasGap ? gap : Math.abs(share - truth) > tolerance && error))
   }
@@ -59,7 +59,7 @@ class ShareJudge {
   /** When a page that says so was last open. */
   #pagedAt = 0
   /** The open pages that say so, and whose problem has lasted at their senders ever since. */
-  #standing: readonly Notice[] = []
+  #standing: readonly ArrivedNotice[] = []
   #judged = 0
 
   constructor(service: Observed, repairedAt: number) {
@@ -89,12 +89,12 @@ class ShareJudge {
     if (!isQuiet && now <= this.#repairedAt) this.#judgeSilence(world, problems)
   }
 
-  #lasts(page: Notice, problems: StatusBody['problems'] = []): boolean {
+  #lasts(page: ArrivedNotice, problems: StatusBody['problems'] = []): boolean {
     const wanted = page.kind === 'site_down' ? 'answers_failing' : page.kind
     return problems.some(({ kind, subject }) => kind === wanted && subject?.split('/')[0] === this.#service.name)
   }
 
-  #judgePage(world: World, page: Notice): void {
+  #judgePage(world: World, page: ArrivedNotice): void {
     const { name, users, isQuiet } = this.#service
     const earlier = this.#standing
     this.#standing = [...earlier, page]
@@ -104,9 +104,9 @@ class ShareJudge {
     const worst = Math.max(...world.layout.sites.map((site) => users.failedShare(page.at - CAUSE_MS, page.at, site)))
     if (isQuiet) world.rule('A9 quiet', broken(`${sends} ${name} needs no page`))
     world.rule('A9 true', brokenBy(worst <= NOISE && `${sends} only ${formatShare(worst)} of ${name} failed`))
-    const hasSameClients = ({ harms }: Notice): boolean =>
-      news.every(({ clients }) => harms.some((one) => one.service === name && one.clients === clients))
-    const rival = earlier.find((one) => one.kind === 'pool_unreliable' || hasSameClients(one))
+    const hasSameClients = ({ harms }: ArrivedNotice): boolean =>
+      news.every(({ clients }) => harms.some((harm) => harm.service === name && harm.clients === clients))
+    const rival = earlier.find((page) => page.kind === 'pool_unreliable' || hasSameClients(page))
     world.rule('A9 once', brokenBy(rival && `${sends} for ${name} the receiver has "${rival.text}"`))
   }
 
@@ -117,7 +117,7 @@ class ShareJudge {
       const from = now - probes * intervalMs
       // What fails in the first TTL may be a failover.
       if (from < FAILS_AT + checkMs + 1000 * ttlSeconds || users.lastingShare(from, now) < share) continue
-      const fails = `over ${formatShare(share)} of the requests to ${name} have failed since ${formatTime(from)}, but`
+      const fails = `over ${formatShare(share)} of the requests to ${name} have failed since ${formatTimelineTime(from)}, but`
       const since = mayPause ? from : now
       for (const server of problems.keys()) {
         const silent = now - server.readyAt < START_MS ? 'EH3' : broken(`${fails} ${server.name} has no error`)
@@ -129,7 +129,7 @@ class ShareJudge {
 }
 
 /** Whether a notice says that users of a service get errors. That a pool is down does not say so. */
-export function tellsOfErrors(notice: Notice, name: string): boolean {
+export function tellsOfErrors(notice: ArrivedNotice, name: string): boolean {
   const { status, kind, harms } = notice
   if (status !== 'down') return false
   if (kind === 'site_down') return harms.some((harm) => harm.service === name && harm.kind === 'no_address')

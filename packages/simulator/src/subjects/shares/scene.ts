@@ -1,12 +1,12 @@
-import { type History, type Step, WARM_MS } from '../../history.ts'
+import { type HistoryStep, type SimulatedHistory, WARM_MS } from '../../history.ts'
 import type { GrayFailure } from '../../world/gray-failure.ts'
-import type { Condition } from '../../world/origins.ts'
+import type { OriginCondition } from '../../world/origins.ts'
 import { call, type Request } from '../../world/user.ts'
 import { addInitService, grayStep } from '../gray/init-fleet.ts'
 import { spellStep } from '../services/routine.ts'
 
 /** A service, and what happens to its machines from FAILS_AT until the repair. */
-export interface Scene {
+export interface ShareScene {
   /** The machines at the first sites. */
   readonly pools: readonly (readonly Origin[])[]
   /** Default: failover. */
@@ -29,19 +29,19 @@ export interface Origin {
   readonly override?: 'drain' | 'up'
   /** Not `loss`: its share is not one of requests. */
   readonly failure?: GrayFailure
-  readonly outage?: Outage
+  readonly outage?: OriginOutage
 }
 
 /** By default it begins at FAILS_AT, and lasts until the repair. */
-export interface Outage {
-  readonly condition: Condition
+export interface OriginOutage {
+  readonly condition: OriginCondition
   readonly afterMs?: number
   readonly forMs?: number
   readonly everyMs?: number
 }
 
 /** A scene in a history. Its service is steered under its own name. */
-export interface Staged extends Scene, Timing {
+export interface Staged extends ShareScene, Timing {
   readonly name: string
 }
 
@@ -69,12 +69,12 @@ export const FAILS_AT = 60_000
 const LISTED_AT = 4000
 
 /** The end of the busy time. */
-export function repairedAt({ busyMs }: History): number {
+export function repairedAt({ busyMs }: SimulatedHistory): number {
   return WARM_MS + busyMs
 }
 
 /** Adds the service of a scene and its steps. */
-export function stage(history: History, scene: Scene): Staged {
+export function stage(history: SimulatedHistory, scene: ShareScene): Staged {
   const { policy = ['failover'], check = 'init', ttlSeconds, keepsAll, hasSource } = scene
   const { settings, layout, steps, preparations } = history
   const { keys, ...timing } = CHECKS[check]
@@ -103,7 +103,7 @@ function* stepsOf(
   pool: string,
   address: string,
   until: number,
-): Generator<Step> {
+): Generator<HistoryStep> {
   if (override !== undefined) {
     const body = { target: `${pool}/${address}`, action: override, reason: 'work', author: 'team' }
     yield callStep({ method: 'POST', path: 'overrides', body }, FAILS_AT - 10_000)
@@ -112,7 +112,7 @@ function* stepsOf(
   if (outage === undefined) return
   const { condition, afterMs = 0, forMs = until, everyMs } = outage
   const atMs = FAILS_AT + afterMs
-  const spellAt = (at: number): Step =>
+  const spellAt = (at: number): HistoryStep =>
     spellStep({ addresses: [address], condition, atMs: at, forMs: Math.min(forMs, until - at) })
   // A whole crash loop is one step, or a failure would take hours to shrink.
   yield {
@@ -126,7 +126,7 @@ function* stepsOf(
 }
 
 /** A request to the first server, which must succeed. */
-export function callStep(request: Request, atMs: number): Step {
+export function callStep(request: Request, atMs: number): HistoryStep {
   const text = `${request.method} ${request.path} ${JSON.stringify(request.body)}`
   return {
     atMs,

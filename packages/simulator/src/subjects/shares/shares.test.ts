@@ -1,7 +1,7 @@
-import { Coverage } from '../../coverage.ts'
-import { Draw } from '../../draw.ts'
+import { PromiseCoverage } from '../../coverage.ts'
 import { SHARE_FIGURES } from '../../figures/shares.ts'
 import { play } from '../../play.ts'
+import { RandomStream } from '../../random-stream.ts'
 import { drawQuiet, QUIET_PLOTS } from './draw-scene.ts'
 import { observe, shareFleet, shareHistory, withScenes } from './histories.ts'
 import { judgeShares, tellsOfErrors } from './judge-shares.ts'
@@ -50,7 +50,7 @@ test.each([
 })
 
 test('failovers, rolling restarts, a bad vantage and all_while_any_up give no page of A9, with a long TTL', async () => {
-  const draw = new Draw(1)
+  const draw = new RandomStream(1)
   const scenes = Object.keys(QUIET_PLOTS).flatMap((plot) =>
     ['init', 'plain', 'slow'].map((check) => drawQuiet(draw, plot, check, 300)),
   )
@@ -58,7 +58,7 @@ test('failovers, rolling restarts, a bad vantage and all_while_any_up give no pa
 })
 
 test('a drawn history keeps A9', async () => {
-  const coverage = new Coverage()
+  const coverage = new PromiseCoverage()
   expect((await play(shareHistory(3), undefined, coverage)).breach).toBeUndefined()
   expect(coverage.judged('A9 page')).toBeGreaterThan(0)
 })

@@ -1,6 +1,6 @@
-import type { Draw } from '../../draw.ts'
 import { WARM_MS } from '../../history.ts'
 import { OUTSIDE } from '../../layout.ts'
+import type { RandomStream } from '../../random-stream.ts'
 import { askWithTtl } from '../../world/user.ts'
 import type { World } from '../../world/world.ts'
 import type { Staged } from './scene.ts'
@@ -16,11 +16,11 @@ interface Cache {
  */
 export class Users {
   readonly #service: Staged
-  readonly #draw: Draw
+  readonly #draw: RandomStream
   /** By site. `shares` has one value for each second of the timeline. */
   readonly #sites: ReadonlyMap<string, { readonly caches: readonly Cache[]; readonly shares: number[] }>
 
-  constructor(service: Staged, sites: readonly string[], draw: Draw) {
+  constructor(service: Staged, sites: readonly string[], draw: RandomStream) {
     this.#service = service
     this.#draw = draw
     // Weighted answers are drawn, so longer TTLs need more resolvers for the same precision.
@@ -48,7 +48,7 @@ export class Users {
       return mean(
         this.#sites
           .keys()
-          .map((one) => this.failedShare(from, to, one))
+          .map((client) => this.failedShare(from, to, client))
           .toArray(),
       )
     const indexAfter = (at: number): number => Math.max(0, Math.floor(at / 1000) + 1)
@@ -81,5 +81,5 @@ function chanceToFail({ network }: World, address: string): number {
 }
 
 function mean(values: readonly number[]): number {
-  return values.reduce((sum, one) => sum + one, 0) / Math.max(1, values.length)
+  return values.reduce((sum, value) => sum + value, 0) / Math.max(1, values.length)
 }

@@ -1,4 +1,4 @@
-import type { Origin, Scene } from './scene.ts'
+import type { Origin, ShareScene } from './scene.ts'
 
 /** A machine that answers a share of its requests with an error. */
 export function erring(share: number): Origin {
@@ -10,19 +10,19 @@ export const DEAD: Origin = { outage: { condition: 'restarting' } }
 const FORCED_DEAD: Origin = { override: 'up', outage: { condition: 'erring' } }
 
 /** A pool with a clean second site. */
-export function withStandby(...origins: Origin[]): Scene {
+export function withStandby(...origins: Origin[]): ShareScene {
   return { pools: [origins, [{}]] }
 }
 
 /** Three machines crash in turn, each for 10 of 45 s. */
-export const CRASH_LOOP: Scene = withStandby(
+export const CRASH_LOOP: ShareScene = withStandby(
   ...[0, 15_000, 30_000].map(
     (afterMs): Origin => ({ outage: { condition: 'restarting', afterMs, forMs: 10_000, everyMs: 45_000 } }),
   ),
 )
 
 /** Pools in which many requests fail, although most answers have an address that works. */
-export const SCENES: Readonly<Record<string, Scene>> = {
+export const SCENES: Readonly<Record<string, ShareScene>> = {
   'one of a pair is dead, and the other fails 30 %': withStandby(DEAD, erring(0.3)),
   'the same happens without a second site': { pools: [[DEAD, erring(0.3)]] },
   'one of a pair is drained, and the other fails 30 %': withStandby({ override: 'drain' }, erring(0.3)),

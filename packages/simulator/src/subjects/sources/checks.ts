@@ -1,7 +1,7 @@
-import type { Moment } from '../../evidence/hearing.ts'
-import type { Pool } from './pool.ts'
+import type { SourceMoment } from '../../evidence/connectivity.ts'
+import type { SourcedPool } from './pool.ts'
 
-type Checked = Pick<Pool, 'isChecked' | 'living' | 'dead' | 'fixed'>
+type Checked = Pick<SourcedPool, 'isChecked' | 'living' | 'dead' | 'fixed'>
 
 /** When a probe of an endpoint could last have failed. */
 interface Doubt {
@@ -20,7 +20,7 @@ export class Checks {
     this.#pool = pool
   }
 
-  observe({ world: { machines, network, layout }, now }: Moment): void {
+  observe({ world: { machines, network, layout }, now }: SourceMoment): void {
     const { isChecked, living, fixed } = this.#pool
     if (!isChecked || network.faults.length === 0) return
     const probers = machines.filter(({ process }) => process?.isAlive)

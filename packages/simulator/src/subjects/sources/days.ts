@@ -1,7 +1,7 @@
 import { formatSpan } from '@windrose/text'
-import type { Draw } from '../../draw.ts'
-import { faultStep, type History, WARM_MS } from '../../history.ts'
+import { faultStep, type SimulatedHistory, WARM_MS } from '../../history.ts'
 import { STATE_DIR } from '../../host/machine.ts'
+import type { RandomStream } from '../../random-stream.ts'
 import { brokenBy } from '../../ruling.ts'
 import { FLEET } from '../../world/faults.ts'
 import { call } from '../../world/user.ts'
@@ -12,7 +12,7 @@ import { addPool, drawPoolOptions, FIRST_MS } from './pool.ts'
 const DAY_MS = 86_400_000
 
 /** All machines are stopped, and start again so many days later. */
-export function passDays({ steps }: History, atMs: number, days: number): void {
+export function passDays({ steps }: SimulatedHistory, atMs: number, days: number): void {
   steps.push({
     atMs,
     text: `the fleet is switched off for ${formatSpan(days * DAY_MS)}`,
@@ -21,7 +21,7 @@ export function passDays({ steps }: History, atMs: number, days: number): void {
       world.timeline.after(OFF_MS, () => {
         const end = world.begin({ kind: 'days', at: FLEET, skewMs: days * DAY_MS })
         world.timeline.after(OFF_MS, () => {
-          for (const one of [end, ...stops]) one()
+          for (const stop of [end, ...stops]) stop()
         })
       })
     },
@@ -31,7 +31,7 @@ export function passDays({ steps }: History, atMs: number, days: number): void {
 const OFF_MS = 2000
 
 /** Many machines come and go. S9: when their removal need no longer be remembered, they take no room on disks and in stores. */
-export function addChurn(history: History, atMs: number, isLeased: boolean): void {
+export function addChurn(history: SimulatedHistory, atMs: number, isLeased: boolean): void {
   const { layout, steps, judges } = history
   const { name, site, living } = addPool(history, 'churn', { site: layout.sites[0]! })
   let before: ReadonlyMap<string, number> | undefined
@@ -84,7 +84,7 @@ function sizesOf({ servers, stores }: World): ReadonlyMap<string, number> {
 }
 
 /** Days pass in the second half of the busy time, after the backup. The fleet then runs a while before a server is restored. */
-export function drawDays(history: History, draw: Draw): void {
+export function drawDays(history: SimulatedHistory, draw: RandomStream): void {
   const { busyMs, layout, steps } = history
   const atMs = WARM_MS + draw.between(0.6 * busyMs, busyMs - 25_000 + 1000)
   passDays(history, atMs, draw.pick([2, 4, 32, 32]))

@@ -1,8 +1,8 @@
 import { join } from 'node:path'
-import type { Draw } from '../../draw.ts'
-import type { Moment } from '../../evidence/hearing.ts'
-import type { History } from '../../history.ts'
+import type { SourceMoment } from '../../evidence/connectivity.ts'
+import type { SimulatedHistory } from '../../history.ts'
 import type { ServerMachine } from '../../host/server-machine.ts'
+import type { RandomStream } from '../../random-stream.ts'
 import type { Exception } from '../../ruling.ts'
 import type { World } from '../../world/world.ts'
 import { addJudge } from './judge.ts'
@@ -14,15 +14,15 @@ import {
   drawTimes,
   formatList,
   GRACE_MS,
-  type Pool,
   type PoolOptions,
+  type SourcedPool,
 } from './pool.ts'
 import { hasJustFoundStore, type Reading, Readings, votersOf } from './readings.ts'
 
 /** A file of endpoints, which some tool writes on all servers. */
 export class EndpointFile {
-  readonly pool: Pool
-  readonly #history: History
+  readonly pool: SourcedPool
+  readonly #history: SimulatedHistory
   readonly #readings = new Readings()
   readonly #contents = new Map<ServerMachine, Reading>()
   /** The servers that have seen the last change while they ran, and remember it. */
@@ -35,7 +35,7 @@ export class EndpointFile {
   readonly #installed = new Map<ServerMachine, Set<ServerMachine['process']>>()
   #changedAt = 0
 
-  constructor(history: History, options: PoolOptions, count: number) {
+  constructor(history: SimulatedHistory, options: PoolOptions, count: number) {
     this.pool = addPool(history, 'file', options, (name) => ({ file: `${name}.json` }))
     this.#history = history
     history.preparations.push((world) => this.#deploy(world, this.pool.living.slice(0, count)))
@@ -82,7 +82,7 @@ export class EndpointFile {
     this.#contents.set(server, addresses)
   }
 
-  #observe(moment: Moment): void {
+  #observe(moment: SourceMoment): void {
     const { world, hearing, now } = moment
     for (const server of world.servers) {
       if (this.#image !== undefined && world.network.has('wiped', server.name)) {
@@ -99,14 +99,14 @@ export class EndpointFile {
   }
 
   /** ES13: such a server cannot tell the file of its image from one that was changed while it was down, so the image may win. */
-  #hasRestartedAlone({ world, hearing, now }: Moment, server: ServerMachine): boolean {
+  #hasRestartedAlone({ world, hearing, now }: SourceMoment, server: ServerMachine): boolean {
     if ((this.#installed.get(server)?.size ?? 0) < 2 || this.#contents.get(server) !== this.#image) return false
     const comparedAt = server.process!.startedAt + COMPARE_MS
-    const others = world.servers.filter((one) => this.#contents.get(one) !== this.#image)
+    const others = world.servers.filter((other) => this.#contents.get(other) !== this.#image)
     return (
       server.process!.isAlive &&
       now >= comparedAt &&
-      others.every((one) => hearing.possibleAt(server, one) < comparedAt)
+      others.every((other) => hearing.possibleAt(server, other) < comparedAt)
     )
   }
 
@@ -114,13 +114,13 @@ export class EndpointFile {
    * ES13: the last change that a running server saw counts, and the first reading of a new server does not replace what another living
    * server still reads. A file that cannot be read keeps its last list.
    */
-  #claim(moment: Moment, server: ServerMachine, address: string): Claim | Exception {
+  #claim(moment: SourceMoment, server: ServerMachine, address: string): Claim | Exception {
     const { sure, possible } = votersOf(moment, server)
-    const recent = (one: ServerMachine): readonly Reading[] => this.#readings.recent(one)
-    const witnesses = sure.filter((one) => this.#installed.size === 0 || this.#witnesses.has(one))
-    const isRead = witnesses.some((one) => recent(one).every((reading) => reading?.includes(address)))
+    const recent = (other: ServerMachine): readonly Reading[] => this.#readings.recent(other)
+    const witnesses = sure.filter((other) => this.#installed.size === 0 || this.#witnesses.has(other))
+    const isRead = witnesses.some((other) => recent(other).every((reading) => reading?.includes(address)))
     const listed = this.#listed.getOrInsertComputed(server.process, () => new Set())
-    const isDenied = possible.some((one) => recent(one).some((reading) => reading?.includes(address) === false))
+    const isDenied = possible.some((other) => recent(other).some((reading) => reading?.includes(address) === false))
     if (isRead || (listed.has(address) && !isDenied)) {
       listed.add(address)
       return 'listed'
@@ -128,8 +128,9 @@ export class EndpointFile {
     listed.delete(address)
     if (hasJustFoundStore(moment, server)) return 'ES14'
     const isWanted = (reading: Reading): boolean => reading === undefined || reading.includes(address)
-    if (witnesses.some((one) => recent(one).every((reading) => reading?.length && !isWanted(reading)))) return 'dropped'
-    return witnesses.length > 0 && !possible.some((one) => recent(one).some(isWanted)) ? 'dropped' : 'ES13'
+    if (witnesses.some((other) => recent(other).every((reading) => reading?.length && !isWanted(reading))))
+      return 'dropped'
+    return witnesses.length > 0 && !possible.some((other) => recent(other).some(isWanted)) ? 'dropped' : 'ES13'
   }
 }
 
@@ -139,7 +140,7 @@ const READ_MS = 2000
 const COMPARE_MS = 5000
 
 /** Adds a pool whose endpoints come from a file, with its changes and its judge. */
-export function drawFile(history: History, draw: Draw): void {
+export function drawFile(history: SimulatedHistory, draw: RandomStream): void {
   const count = draw.between(2, 4)
   const file = new EndpointFile(history, drawPoolOptions(history, draw), count)
   let addresses: readonly string[] = file.pool.living.slice(0, count)

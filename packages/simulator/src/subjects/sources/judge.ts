@@ -1,18 +1,22 @@
-import { hasHad, hearingOf, type Moment } from '../../evidence/hearing.ts'
-import { formatTime, type History } from '../../history.ts'
+import { connectivityOf, hasHad, type SourceMoment } from '../../evidence/connectivity.ts'
+import { formatTimelineTime, type SimulatedHistory } from '../../history.ts'
 import type { SimulatedProcess } from '../../host/process.ts'
 import type { ServerMachine } from '../../host/server-machine.ts'
 import { broken, brokenBy, type Exception, isException, KEPT, type Ruling } from '../../ruling.ts'
-import { type Answer, ask, formatAnswer, read } from '../../world/user.ts'
+import { ask, type ClientAnswer, formatAnswer, read } from '../../world/user.ts'
 import { Checks } from './checks.ts'
-import { type Claim, GRACE_MS, type Owner, type Pool } from './pool.ts'
+import { type Claim, GRACE_MS, type SourcedPool, type SourceOwner } from './pool.ts'
 
 /** Adds the judge of an owner's pool. `ownerOf` may ask the checks too. */
-export function addJudge(history: History, pool: Pool, ownerOf: (checks: Checks) => Omit<Owner, 'pool'>): void {
+export function addJudge(
+  history: SimulatedHistory,
+  pool: SourcedPool,
+  ownerOf: (checks: Checks) => Omit<SourceOwner, 'pool'>,
+): void {
   const checks = new Checks(pool)
   const owner = { pool, ...ownerOf(checks) }
   const watches = new Map<SimulatedProcess, Watch>()
-  const hearing = hearingOf(history)
+  const hearing = connectivityOf(history)
   history.judges.push(async (world) => {
     const moment = { world, hearing, now: world.timeline.now }
     checks.observe(moment)
@@ -52,7 +56,7 @@ const STATUS_MS = 10_000
 
 /** Holds the answers of one process for one pool against the claims of its owner. */
 class Watch {
-  readonly #owner: Owner
+  readonly #owner: SourceOwner
   readonly #checks: Checks
   readonly #server: ServerMachine
   readonly #rampMs: number
@@ -64,14 +68,14 @@ class Watch {
   readonly #askedAt = new Map<string, number>()
   #lastResortSince = Number.POSITIVE_INFINITY
 
-  constructor(owner: Owner, checks: Checks, server: ServerMachine, rampMs: number) {
+  constructor(owner: SourceOwner, checks: Checks, server: ServerMachine, rampMs: number) {
     this.#rampMs = rampMs
     this.#owner = owner
     this.#checks = checks
     this.#server = server
   }
 
-  async judge(moment: Moment, answer: Answer): Promise<void> {
+  async judge(moment: SourceMoment, answer: ClientAnswer): Promise<void> {
     const { world, now } = moment
     const { pool } = this.#owner
     for (const address of [...pool.living, ...pool.dead]) {
@@ -132,7 +136,7 @@ class Watch {
     if (claim === 'lapsed')
       return isChecked && serving.length === 0 ? 'ES10' : breaks(`${address} has no lease any more`)
     if (now - since > GRACE_MS + SLACK_MS)
-      return breaks(`${address} was dropped before ${formatTime(since)}, and its grace period is over`)
+      return breaks(`${address} was dropped before ${formatTimelineTime(since)}, and its grace period is over`)
     const isAllUp = this.#claims
       .entries()
       .every(([other, { claim }]) => claim === 'dropped' || claim === 'removed' || serving.includes(other))
@@ -157,13 +161,15 @@ class Watch {
   }
 
   /** Status costs much, so it is read seldom. */
-  async #demand({ world, now }: Moment, kind: string, why: string): Promise<void> {
+  async #demand({ world, now }: SourceMoment, kind: string, why: string): Promise<void> {
     if (now - (this.#askedAt.get(kind) ?? -STATUS_MS) < STATUS_MS) return
     this.#askedAt.set(kind, now)
     const { name } = this.#owner.pool
     const problems = (await read(world, this.#server, 'GET /api/v1/status'))?.body.problems
     if (problems === undefined) return
-    const isNamed = problems.some((one) => one.kind === kind && `${one.subject} ${one.message}`.includes(name))
+    const isNamed = problems.some(
+      (problem) => problem.kind === kind && `${problem.subject} ${problem.message}`.includes(name),
+    )
     world.rule(
       'S10',
       brokenBy(!isNamed && `${this.#server.name} has no problem ${kind} that names ${name}, although ${why}`),
@@ -173,9 +179,15 @@ class Watch {
 
 type Breaks = (why: string) => Ruling
 
-function judgeSaved({ world }: Moment, pool: Pool, { addresses }: Answer, saviour: string, breaks: Breaks): Ruling {
+function judgeSaved(
+  { world }: SourceMoment,
+  pool: SourcedPool,
+  { addresses }: ClientAnswer,
+  saviour: string,
+  breaks: Breaks,
+): Ruling {
   // To such a machine the dead addresses are up.
   if (world.network.episodes.some(({ fault }) => fault.kind === 'flatterer')) return 'EH4'
-  const isServed = addresses.some((one) => !pool.isChecked || !pool.dead.includes(one))
+  const isServed = addresses.some((address) => !pool.isChecked || !pool.dead.includes(address))
   return isServed ? KEPT : breaks(`${saviour} is up, and nobody has removed it by name or with force`)
 }

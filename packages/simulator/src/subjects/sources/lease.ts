@@ -1,18 +1,18 @@
 import { BEAT_MS, SILENCE_MS } from '@windrose/system'
-import { type Moment, REJOIN_MS } from '../../evidence/hearing.ts'
+import { REJOIN_MS, type SourceMoment } from '../../evidence/connectivity.ts'
 import type { SimulatedProcess } from '../../host/process.ts'
 import type { ServerMachine } from '../../host/server-machine.ts'
 import type { Exception } from '../../ruling.ts'
 import { FLEET } from '../../world/faults.ts'
 import type { Checks } from './checks.ts'
-import { type Ledger, SPREAD_MS, type Write } from './ledger.ts'
+import { SPREAD_MS, type Write, type WriteLedger } from './ledger.ts'
 import type { Claim } from './pool.ts'
 
 /** When the lease of one machine cannot have ended yet, and when it must have. */
 export class Lease {
   readonly #address: string
   readonly #lengthMs: number
-  readonly #ledger: Ledger
+  readonly #ledger: WriteLedger
   readonly #checks: Checks
   readonly #counted = new Set<Write>()
   /** The renewals since the lease may last have ended. */
@@ -27,14 +27,14 @@ export class Lease {
   #endedAfterMs = Number.POSITIVE_INFINITY
   #isLastResort = true
 
-  constructor(address: string, lengthMs: number, ledger: Ledger, checks: Checks) {
+  constructor(address: string, lengthMs: number, ledger: WriteLedger, checks: Checks) {
     this.#address = address
     this.#lengthMs = lengthMs
     this.#ledger = ledger
     this.#checks = checks
   }
 
-  observe(moment: Moment): void {
+  observe(moment: SourceMoment): void {
     this.#observeStart(moment)
     this.#observeEnd(moment)
   }
@@ -47,7 +47,7 @@ export class Lease {
   }
 
   /** Whether the server keeps it only because a server is not heard. */
-  isOverdue({ hearing, now }: Moment, server: ServerMachine): boolean {
+  isOverdue({ hearing, now }: SourceMoment, server: ServerMachine): boolean {
     if (this.claim(server) !== 'listed') return false
     const { writes } = this.#ledger
     const learntAt = Math.max(...writes.map(({ knownAt }) => knownAt.get(server) ?? Number.POSITIVE_INFINITY))
@@ -55,7 +55,7 @@ export class Lease {
     return now > from + this.#lengthMs + SILENCE_MS + LATE_MS
   }
 
-  #observeStart({ world, hearing, now }: Moment): void {
+  #observeStart({ world, hearing, now }: SourceMoment): void {
     for (const write of this.#ledger.writes) {
       if (!write.isAcknowledged || write.addresses.length === 0 || this.#counted.has(write)) continue
       this.#counted.add(write)
@@ -85,7 +85,7 @@ export class Lease {
   }
 
   /** ES9: a lease ends up to three beats late, and a server counts its whole length from when it first sees it. */
-  #observeEnd({ world, hearing, now }: Moment): void {
+  #observeEnd({ world, hearing, now }: SourceMoment): void {
     const renewedAt = Math.max(0, ...this.#ledger.writes.map(({ doneAt }) => doneAt))
     const dueAt = (since: number): number => since + this.#lengthMs + LATE_MS
     if (now < dueAt(renewedAt + SPREAD_MS)) {

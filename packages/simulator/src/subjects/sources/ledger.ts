@@ -1,6 +1,6 @@
-import { hasHad, type Moment, REJOIN_MS } from '../../evidence/hearing.ts'
+import { hasHad, REJOIN_MS, type SourceMoment } from '../../evidence/connectivity.ts'
 import type { ServerMachine } from '../../host/server-machine.ts'
-import { type Member, OUTSIDE } from '../../layout.ts'
+import { type NetworkMember, OUTSIDE } from '../../layout.ts'
 import { brokenBy, type Exception } from '../../ruling.ts'
 import { CALL_MS, call, type Request } from '../../world/user.ts'
 import type { World } from '../../world/world.ts'
@@ -29,17 +29,23 @@ export interface Write extends Wish {
 }
 
 /** What the caller has learnt about a write. */
-export type Outcome = 'acknowledged' | 'refused' | 'unknown'
+export type WriteOutcome = 'acknowledged' | 'refused' | 'unknown'
 
 /** A write has reached a server that hears its writer. */
 export const SPREAD_MS = 5000
 
 /** All writes to one thing, and which of them each server must know by now (S4). */
-export class Ledger {
+export class WriteLedger {
   writes: readonly Write[] = []
 
   /** Notes a write that is being sent. */
-  async record(world: World, server: ServerMachine, from: Member, wish: Wish, sent: Promise<Outcome>): Promise<void> {
+  async record(
+    world: World,
+    server: ServerMachine,
+    from: NetworkMember,
+    wish: Wish,
+    sent: Promise<WriteOutcome>,
+  ): Promise<void> {
     const { network, timeline } = world
     if (!server.process?.isAlive || !network.reaches(from, server.member)) return
     const write: Write = {
@@ -53,15 +59,15 @@ export class Ledger {
     }
     this.writes = [...this.writes, write]
     const outcome = await sent
-    const isSkewed = hasHad(world, 'clock', server.name, CALL_MS) || this.writes.some((one) => one.isSkewed)
+    const isSkewed = hasHad(world, 'clock', server.name, CALL_MS) || this.writes.some((earlier) => earlier.isSkewed)
     const lateMs = outcome === 'unknown' && hasHad(world, 'starved', server.name, CALL_MS) ? STARVED_MS : 0
     Object.assign(write, { isSkewed, doneAt: timeline.now + lateMs, isAcknowledged: outcome === 'acknowledged' })
     if (outcome === 'acknowledged') write.knownAt.set(server, timeline.now)
-    if (outcome === 'refused') this.writes = this.writes.filter((one) => one !== write)
+    if (outcome === 'refused') this.writes = this.writes.filter((earlier) => earlier !== write)
   }
 
   /** ES3: a write that reached no other server before its server lost its disk is lost. */
-  spread({ world: { servers }, hearing, now }: Moment): void {
+  spread({ world: { servers }, hearing, now }: SourceMoment): void {
     for (const { knownAt } of this.writes) {
       for (const server of hearing.forgetful) knownAt.delete(server)
       if (knownAt.size === servers.length) continue
@@ -111,8 +117,8 @@ export async function send(
   world: World,
   server: ServerMachine,
   request: Request,
-  from: Member = OUTSIDE,
-): Promise<Outcome> {
+  from: NetworkMember = OUTSIDE,
+): Promise<WriteOutcome> {
   const response = await call(world, server, request, from)
   if (response === undefined || response.status >= 500) return 'unknown'
   const flaw =

@@ -1,12 +1,12 @@
-import type { Draw } from '../../draw.ts'
-import { type Moment, REJOIN_MS } from '../../evidence/hearing.ts'
-import type { History } from '../../history.ts'
+import { REJOIN_MS, type SourceMoment } from '../../evidence/connectivity.ts'
+import type { SimulatedHistory } from '../../history.ts'
 import type { ServerMachine } from '../../host/server-machine.ts'
 import { OUTSIDE } from '../../layout.ts'
+import type { RandomStream } from '../../random-stream.ts'
 import { call, type Request } from '../../world/user.ts'
 import type { World } from '../../world/world.ts'
 import { addJudge } from './judge.ts'
-import { Ledger, SPREAD_MS, send, type Write } from './ledger.ts'
+import { SPREAD_MS, send, type Write, WriteLedger } from './ledger.ts'
 import {
   addPool,
   drawList,
@@ -15,21 +15,21 @@ import {
   FIRST_MS,
   formatList,
   GRACE_MS,
-  type Pool,
   type PoolOptions,
+  type SourcedPool,
 } from './pool.ts'
 
 /** A caller that replaces its whole list: that of a pool, or that of a site with `staleAfter`, as Kubernetes does. */
 export class Lists {
-  readonly pool: Pool
-  readonly #history: History
+  readonly pool: SourcedPool
+  readonly #history: SimulatedHistory
   readonly #isOfSite: boolean
-  readonly #ledger = new Ledger()
+  readonly #ledger = new WriteLedger()
   /** The last list, if it had a mistake and a server has said so. */
   #refused: { readonly process: ServerMachine['process']; readonly at: number } | undefined
   #sentAt = 0
 
-  constructor(history: History, options: PoolOptions, isOfSite = false) {
+  constructor(history: SimulatedHistory, options: PoolOptions, isOfSite = false) {
     this.pool = addPool(history, isOfSite ? 'site' : 'list', options)
     this.#history = history
     this.#isOfSite = isOfSite
@@ -77,12 +77,12 @@ export class Lists {
   }
 
   /** ES12: what a list of a whole site repeats unchanged counts only when its server has heard all others again. */
-  #isContested({ hearing, now }: Moment, address: string): boolean {
+  #isContested({ hearing, now }: SourceMoment, address: string): boolean {
     if (now >= hearing.wholeSince + REJOIN_MS) return false
     const { writes } = this.#ledger
     const lists = ({ addresses }: Write): boolean => addresses.includes(address)
     return writes.some((later, i) =>
-      writes.slice(0, i).some((one) => !later.knew.has(one) && lists(one) !== lists(later)),
+      writes.slice(0, i).some((earlier) => !later.knew.has(earlier) && lists(earlier) !== lists(later)),
     )
   }
 
@@ -96,7 +96,7 @@ export class Lists {
     return { method: 'PUT', path: `${path}/sources/${name}`, body, token: name }
   }
 
-  #failure({ hearing, now }: Moment, server: ServerMachine): string | undefined {
+  #failure({ hearing, now }: SourceMoment, server: ServerMachine): string | undefined {
     const candidates = this.#ledger.candidates(server)
     if (candidates.length === 0 || candidates.some(({ addresses }) => addresses.length === 0)) return undefined
     const refused = this.#refused
@@ -111,7 +111,7 @@ export class Lists {
 const STALE_MS = 40_000
 
 /** Adds a pool whose endpoints come from pushed lists, with its changes and its judge. */
-export function drawLists(history: History, draw: Draw): void {
+export function drawLists(history: SimulatedHistory, draw: RandomStream): void {
   const lists = new Lists(history, drawPoolOptions(history, draw), draw.chance(0.4))
   const server = (): string => draw.pick(history.layout.servers).name
   let addresses: readonly string[] = lists.pool.living.slice(0, draw.between(2, 4))

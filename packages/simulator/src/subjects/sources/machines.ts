@@ -1,29 +1,29 @@
-import type { Draw } from '../../draw.ts'
-import { faultStep, type History, WARM_MS } from '../../history.ts'
+import { faultStep, type SimulatedHistory, WARM_MS } from '../../history.ts'
 import type { ServerMachine } from '../../host/server-machine.ts'
 import { somebodyAt } from '../../layout.ts'
+import type { RandomStream } from '../../random-stream.ts'
 import type { Fault } from '../../world/faults.ts'
 import type { World } from '../../world/world.ts'
 import { addJudge } from './judge.ts'
 import { Lease } from './lease.ts'
-import { Ledger, type Outcome, send } from './ledger.ts'
-import { addPool, drawPoolOptions, drawTimes, FIRST_MS, type Pool, type PoolOptions } from './pool.ts'
+import { send, WriteLedger, type WriteOutcome } from './ledger.ts'
+import { addPool, drawPoolOptions, drawTimes, FIRST_MS, type PoolOptions, type SourcedPool } from './pool.ts'
 
 /** Where a machine renews: always at its own server, at each in turn, or at the next one if a server does not respond. */
 export type Habit = 'at one server' | 'at all servers in turn' | 'with failover'
 
 /** Machines that register themselves, with a lease or without. The methods add steps; `host` counts from 0. */
 export class Machines {
-  readonly pool: Pool
-  readonly #history: History
+  readonly pool: SourcedPool
+  readonly #history: SimulatedHistory
   readonly #leaseMs: number | undefined
-  readonly #ledgers: ReadonlyMap<string, Ledger>
+  readonly #ledgers: ReadonlyMap<string, WriteLedger>
   /** Ends the renewals of each machine. */
   readonly #timers = new Map<string, () => void>()
 
-  constructor(history: History, options: PoolOptions, leaseMs?: number) {
+  constructor(history: SimulatedHistory, options: PoolOptions, leaseMs?: number) {
     const pool = addPool(history, 'machines', options)
-    const ledgers = new Map(pool.living.map((address) => [address, new Ledger()]))
+    const ledgers = new Map(pool.living.map((address) => [address, new WriteLedger()]))
     this.pool = pool
     this.#history = history
     this.#leaseMs = leaseMs
@@ -90,7 +90,7 @@ export class Machines {
     })
   }
 
-  async #send(world: World, server: ServerMachine, method: 'PUT' | 'DELETE', address: string): Promise<Outcome> {
+  async #send(world: World, server: ServerMachine, method: 'PUT' | 'DELETE', address: string): Promise<WriteOutcome> {
     const { name, site } = this.pool
     const path = `services/${name}/pools/${site}/endpoints/${address}`
     const body = method === 'PUT' && this.#leaseMs !== undefined ? { for: `${this.#leaseMs / 1000}s` } : {}
@@ -106,7 +106,7 @@ export class Machines {
 const RENEWALS = 2.5
 
 /** Adds a pool whose machines register themselves, with its changes and its judge. */
-export function drawMachines(history: History, draw: Draw): void {
+export function drawMachines(history: SimulatedHistory, draw: RandomStream): void {
   const leaseMs = draw.pick([undefined, 12_000, 12_000, 20_000, 30_000, 60_000, 600_000])
   const machines = new Machines(history, drawPoolOptions(history, draw), leaseMs)
   const habit = draw.pick<Habit>(['at one server', 'at one server', 'at all servers in turn', 'with failover'])

@@ -1,8 +1,8 @@
-import type { Draw } from '../../draw.ts'
-import type { Moment } from '../../evidence/hearing.ts'
-import { type History, WARM_MS } from '../../history.ts'
+import type { SourceMoment } from '../../evidence/connectivity.ts'
+import { type SimulatedHistory, WARM_MS } from '../../history.ts'
 import type { ServerMachine } from '../../host/server-machine.ts'
 import { addressAt, OUTSIDE } from '../../layout.ts'
+import type { RandomStream } from '../../random-stream.ts'
 import type { Exception } from '../../ruling.ts'
 
 export const GRACE_MS = 20_000
@@ -24,7 +24,7 @@ export interface PoolOptions {
 }
 
 /** The pool of one owner, in a service of its own. Its name is also that of its DNS name, its source, its token and its key. */
-export interface Pool extends PoolOptions {
+export interface SourcedPool extends PoolOptions {
   readonly name: string
   /** Addresses that work, unless a fault says otherwise. */
   readonly living: readonly string[]
@@ -43,27 +43,27 @@ export interface Pool extends PoolOptions {
 export type Claim = 'listed' | 'dropped' | 'lapsed' | 'removed'
 
 /** The truth about a source, from what its callers have sent and got back. */
-export interface Owner {
-  readonly pool: Pool
+export interface SourceOwner {
+  readonly pool: SourcedPool
   /** Called at each moment, before the others. */
-  observe(moment: Moment): void
+  observe(moment: SourceMoment): void
   /** An exception if the server may or may not list the address. */
-  claim(moment: Moment, server: ServerMachine, address: string): Claim | Exception
+  claim(moment: SourceMoment, server: ServerMachine, address: string): Claim | Exception
   /** Until when an address that was listed at `listedAt` must save its service from having no healthy one (S2). */
   savesUntil(address: string, listedAt: number): number
   /** Whether a dropped address may have been among more than half that went at once. Default: it may. */
   mayBeSudden?(address: string): boolean
   /** Why a server's status must name the source now, if it must. */
-  failure?(moment: Moment, server: ServerMachine, answered: readonly string[]): string | undefined
+  failure?(moment: SourceMoment, server: ServerMachine, answered: readonly string[]): string | undefined
 }
 
 /** `declare` gives the source that the configuration names, for the name of the pool. */
 export function addPool(
-  history: History,
+  history: SimulatedHistory,
   kind: string,
   options: PoolOptions,
   declare?: (name: string) => object,
-): Pool {
+): SourcedPool {
   const { layout, settings, addresses } = history
   const { site, isChecked, isNested, hasFixed, hasStandby, minHealthy } = options
   const count = Object.keys(settings.tokens).filter((token) => token.endsWith('-pool')).length
@@ -75,7 +75,7 @@ export function addPool(
   const fixed = hasFixed ? at(site, 9) : undefined
   const endpoints = fixed === undefined ? [] : [fixed]
   const standby = hasStandby ? at(site, 8) : undefined
-  const otherSite = options.hasOtherSite ? layout.sites.find((one) => one !== site) : undefined
+  const otherSite = options.hasOtherSite ? layout.sites.find((candidate) => candidate !== site) : undefined
   const pools = {
     ...(otherSite !== undefined && { [otherSite]: [at(otherSite, 9)] }),
     [site]: { endpoints, min_healthy: minHealthy, sources: declare && { [name]: declare(name) } },
@@ -92,7 +92,7 @@ export function addPool(
 const FIRST_SUBNET = 100
 
 /** Draws the choices for such a pool. */
-export function drawPoolOptions({ layout }: History, draw: Draw): PoolOptions {
+export function drawPoolOptions({ layout }: SimulatedHistory, draw: RandomStream): PoolOptions {
   const isChecked = draw.chance(0.7)
   const isNested = draw.chance(0.2)
   const hasFixed = draw.chance(0.2)
@@ -108,7 +108,11 @@ export function drawPoolOptions({ layout }: History, draw: Draw): PoolOptions {
 }
 
 /** The next list of an owner: it grows, shrinks, is suddenly empty, or is replaced by other or by dead addresses. */
-export function drawList({ living, dead }: Pool, before: readonly string[], draw: Draw): readonly string[] {
+export function drawList(
+  { living, dead }: SourcedPool,
+  before: readonly string[],
+  draw: RandomStream,
+): readonly string[] {
   const others = living.filter((address) => !before.includes(address))
   const grown = [...before, ...draw.some(others, draw.between(1, 3))]
   if (before.length === 0) return grown.sort()
@@ -118,7 +122,7 @@ export function drawList({ living, dead }: Pool, before: readonly string[], draw
 }
 
 /** The times of some steps, in order, and at least a few seconds apart. */
-export function drawTimes({ busyMs }: History, draw: Draw, count: number): readonly number[] {
+export function drawTimes({ busyMs }: SimulatedHistory, draw: RandomStream, count: number): readonly number[] {
   const slots = Array.from({ length: Math.floor(busyMs / SLOT_MS) }, (_, i) => WARM_MS + i * SLOT_MS)
   return draw
     .some(slots, count)

@@ -1,4 +1,4 @@
-import { hasHad, type Moment } from '../../evidence/hearing.ts'
+import { hasHad, type SourceMoment } from '../../evidence/connectivity.ts'
 import type { ServerMachine } from '../../host/server-machine.ts'
 
 /** The addresses that a server would read in a file or at an SRV name; undefined if it cannot read them. */
@@ -14,9 +14,9 @@ export class Readings {
   readonly #seen = new Map<ServerMachine, { readonly reading: Reading; readonly from: number; to: number }[]>()
 
   /** A starved server may be minutes behind, so what it has read stays possible. */
-  note({ world, now }: Moment, server: ServerMachine, reading: Reading): void {
+  note({ world, now }: SourceMoment, server: ServerMachine, reading: Reading): void {
     const seen = (this.#seen.get(server) ?? []).filter(({ to }) => now - to <= SETTLE_MS)
-    if (hasHad(world, 'starved', server.name, 0)) for (const one of seen) one.to = now
+    if (hasHad(world, 'starved', server.name, 0)) for (const reading of seen) reading.to = now
     const last = seen.at(-1)
     if (last !== undefined && last.reading?.join() === reading?.join()) last.to = now
     else seen.push({ reading, from: now, to: now })
@@ -33,15 +33,15 @@ export class Readings {
   }
 
   /** Whether a server has failed to read for long, and so have all that it may hear. */
-  #isUnreadable(moment: Moment, server: ServerMachine): boolean {
+  #isUnreadable(moment: SourceMoment, server: ServerMachine): boolean {
     const { hearing, now } = moment
-    const hasFailed = (one: ServerMachine): boolean =>
-      this.last(one).reading === undefined && now - this.last(one).from > 2 * SETTLE_MS
+    const hasFailed = (other: ServerMachine): boolean =>
+      this.last(other).reading === undefined && now - this.last(other).from > 2 * SETTLE_MS
     return now - hearing.sureSince(server, server) > 2 * SETTLE_MS && moment.world.servers.every(hasFailed)
   }
 
   /** Whether a server has long heard another that reads something else. */
-  #isDisputed({ world, hearing, now }: Moment, server: ServerMachine): boolean {
+  #isDisputed({ world, hearing, now }: SourceMoment, server: ServerMachine): boolean {
     const own = this.last(server)
     return world.servers.some((other) => {
       const { reading, from } = this.last(other)
@@ -51,14 +51,17 @@ export class Readings {
   }
 
   /** Why the status of a server must name the source. */
-  failure(moment: Moment, server: ServerMachine): string | undefined {
+  failure(moment: SourceMoment, server: ServerMachine): string | undefined {
     if (this.#isUnreadable(moment, server)) return 'no server can read it'
     return this.#isDisputed(moment, server) ? 'another server has long read something else' : undefined
   }
 }
 
 /** ES14: a server that reaches a store again may find an old list there, and keeps it until it knows who else is alive. */
-export function hasJustFoundStore({ world: { network, layout }, now }: Moment, { member }: ServerMachine): boolean {
+export function hasJustFoundStore(
+  { world: { network, layout }, now }: SourceMoment,
+  { member }: ServerMachine,
+): boolean {
   const states = network.statesSince(now - SETTLE_MS)
   return layout.stores.some(
     (store) => network.reachesStore(member, store) && !states.every((state) => state.reachesStore(member, store)),
@@ -67,7 +70,7 @@ export function hasJustFoundStore({ world: { network, layout }, now }: Moment, {
 
 /** The servers whose readings a server surely has, and those whose readings it may have. It is among them itself. */
 export function votersOf(
-  { world, hearing, now }: Moment,
+  { world, hearing, now }: SourceMoment,
   server: ServerMachine,
 ): { readonly sure: readonly ServerMachine[]; readonly possible: readonly ServerMachine[] } {
   return {

@@ -1,5 +1,5 @@
-import type { Draw } from '../../draw.ts'
-import type { History, Subject } from '../../history.ts'
+import type { SimulatedHistory, Subject } from '../../history.ts'
+import type { RandomStream } from '../../random-stream.ts'
 import { drawDays } from './days.ts'
 import { drawFile } from './files.ts'
 import { drawLists } from './lists.ts'
@@ -42,7 +42,7 @@ export const DAYS: Subject = {
   share: 0.06,
   isAlone: true,
   fears: ['restored', 'old', 'stopped', 'wiped'],
-  add: (history: History, draw: Draw) => {
+  add: (history: SimulatedHistory, draw: RandomStream) => {
     draw.pick([drawMachines, drawLists, drawUpdates])(history, draw)
     drawDays(history, draw)
   },

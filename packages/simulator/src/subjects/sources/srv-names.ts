@@ -1,10 +1,10 @@
 import { type Name, Rclass, type Rr, Rtype, readName } from '@windrose/dns'
 import { readAddress } from '@windrose/ip'
-import type { Draw } from '../../draw.ts'
-import type { Moment } from '../../evidence/hearing.ts'
-import { faultStep, type History } from '../../history.ts'
+import type { SourceMoment } from '../../evidence/connectivity.ts'
+import { faultStep, type SimulatedHistory } from '../../history.ts'
 import type { ServerMachine } from '../../host/server-machine.ts'
-import type { Member } from '../../layout.ts'
+import type { NetworkMember } from '../../layout.ts'
+import type { RandomStream } from '../../random-stream.ts'
 import type { Exception } from '../../ruling.ts'
 import type { Resolution } from '../../world/outside.ts'
 import type { World } from '../../world/world.ts'
@@ -17,8 +17,8 @@ import {
   drawTimes,
   formatList,
   GRACE_MS,
-  type Pool,
   type PoolOptions,
+  type SourcedPool,
 } from './pool.ts'
 import { hasJustFoundStore, type Reading, Readings, SETTLE_MS, votersOf } from './readings.ts'
 
@@ -34,8 +34,8 @@ export type Manner = (typeof MANNERS)[number]
 
 /** An SRV name that each server looks up at its own resolver. */
 export class SrvName {
-  readonly pool: Pool
-  readonly #history: History
+  readonly pool: SourcedPool
+  readonly #history: SimulatedHistory
   readonly #first: readonly string[]
   readonly #readings = new Readings()
   /** The addresses that each process has had to list at the last moment. */
@@ -46,7 +46,7 @@ export class SrvName {
   /** What all resolvers do. */
   #failure: Manner | undefined
 
-  constructor(history: History, options: PoolOptions, count: number) {
+  constructor(history: SimulatedHistory, options: PoolOptions, count: number) {
     const pool = addPool(history, 'srv', options, (name) => ({ srv: `${name}.service.test` }))
     this.pool = pool
     this.#history = history
@@ -96,7 +96,7 @@ export class SrvName {
     this.#history.steps.push({ atMs, text: `the SRV name of ${this.pool.name} ${text}`, run })
   }
 
-  #mannerOf({ network }: World, { name }: Member): Manner | undefined {
+  #mannerOf({ network }: World, { name }: NetworkMember): Manner | undefined {
     return (network.has('misled', name) ? this.#lie : undefined) ?? this.#failure
   }
 
@@ -116,7 +116,7 @@ export class SrvName {
     return this.#readingOf(this.#mannerOf(world, member))
   }
 
-  #resolve(owner: string, manner: Manner | undefined, isTcp: boolean, draw: Draw): Resolution {
+  #resolve(owner: string, manner: Manner | undefined, isTcp: boolean, draw: RandomStream): Resolution {
     const isCut = manner === 'cuts answers to three and has no TCP'
     if (isCut && isTcp) return 'silent'
     const addresses = isCut ? draw.some(this.#addresses, CUT_TO) : this.#readingOf(manner)
@@ -136,12 +136,12 @@ export class SrvName {
    * ES13: an address is listed if at least half of the living servers that get a non-empty answer have it, and an empty answer counts
    * only if none gets another. A source that cannot be read keeps its last list.
    */
-  #claim(moment: Moment, server: ServerMachine, address: string): Claim | Exception {
+  #claim(moment: SourceMoment, server: ServerMachine, address: string): Claim | Exception {
     const { sure, possible } = votersOf(moment, server)
     const always = (test: (reading: Reading) => boolean): number =>
-      sure.filter((one) => this.#readings.recent(one).every(test)).length
+      sure.filter((other) => this.#readings.recent(other).every(test)).length
     const ever = (test: (reading: Reading) => boolean): number =>
-      possible.filter((one) => this.#readings.recent(one).some(test)).length
+      possible.filter((other) => this.#readings.recent(other).some(test)).length
     const has = (wanted: string) => (reading: Reading) => reading?.includes(wanted) === true
     const lacks = (wanted: string) => (reading: Reading) => Boolean(reading?.length) && !reading!.includes(wanted)
     const wins = (wanted: string): boolean => always(has(wanted)) >= Math.max(1, ever(lacks(wanted)))
@@ -156,7 +156,7 @@ export class SrvName {
     }
     listed.delete(address)
     // A server that was just heard still counts with the last reading that has arrived.
-    if (possible.some((one) => !sure.includes(one))) return 'ES1'
+    if (possible.some((other) => !sure.includes(other))) return 'ES1'
     // ES13: a server that has found nothing since its start keeps the list until it hears the server that wrote it.
     const { reading, from } = this.#readings.last(server)
     const isNew = reading?.length === 0 && from < server.process!.startedAt + SETTLE_MS
@@ -179,7 +179,7 @@ function recordOf(owner: string, rtype: number, rdata: Uint8Array): Rr {
 }
 
 /** Adds a pool whose endpoints come from SRV records, with its changes and its judge. */
-export function drawSrvName(history: History, draw: Draw): void {
+export function drawSrvName(history: SimulatedHistory, draw: RandomStream): void {
   const count = draw.between(2, 4)
   const name = new SrvName(history, { ...drawPoolOptions(history, draw), hasStandby: draw.chance(0.4) }, count)
   name.mislead(draw.pick(['says NXDOMAIN', 'gives other addresses', 'gives other addresses', ...MANNERS]))

@@ -12,27 +12,27 @@ import {
   readName,
 } from '@windrose/dns'
 import { readAddress } from '@windrose/ip'
-import type { Draw } from '../../draw.ts'
-import type { History } from '../../history.ts'
+import type { SimulatedHistory } from '../../history.ts'
 import { OUTSIDE, somebodyAt } from '../../layout.ts'
+import type { RandomStream } from '../../random-stream.ts'
 import { brokenBy } from '../../ruling.ts'
 import { ZONE } from '../../world/configuration.ts'
 import { exchange } from '../../world/user.ts'
 import { addJudge } from './judge.ts'
-import { Ledger, type Outcome, type Wish } from './ledger.ts'
-import { addPool, drawPoolOptions, drawTimes, FIRST_MS, GRACE_MS, type Pool, type PoolOptions } from './pool.ts'
+import { type Wish, WriteLedger, type WriteOutcome } from './ledger.ts'
+import { addPool, drawPoolOptions, drawTimes, FIRST_MS, GRACE_MS, type PoolOptions, type SourcedPool } from './pool.ts'
 
 /** Machines that share a key for DNS UPDATE. ES12: an UPDATE counts for each address alone. */
 export class Updates {
-  readonly pool: Pool
-  readonly #history: History
-  readonly #ledgers: ReadonlyMap<string, Ledger>
+  readonly pool: SourcedPool
+  readonly #history: SimulatedHistory
+  readonly #ledgers: ReadonlyMap<string, WriteLedger>
 
-  constructor(history: History, options: PoolOptions) {
+  constructor(history: SimulatedHistory, options: PoolOptions) {
     // The name of an UPDATE leads to the whole service.
     const pool = addPool(history, 'update', { ...options, hasOtherSite: false })
     const { name, site, networks } = pool
-    const ledgers = new Map(pool.living.map((address) => [address, new Ledger()]))
+    const ledgers = new Map(pool.living.map((address) => [address, new WriteLedger()]))
     this.pool = pool
     this.#history = history
     this.#ledgers = ledgers
@@ -84,7 +84,7 @@ export class Updates {
         const server = world.server(at)
         const from = somebodyAt(site)
         const packet = composeUpdate(name, record, atMs & 0xffff, world.network.wallMs(OUTSIDE))
-        const sent = exchange(world, server, packet, from).then((response): Outcome => {
+        const sent = exchange(world, server, packet, from).then((response): WriteOutcome => {
           world.trace?.(`UPDATE at ${at}: ${response === undefined ? 'no response' : formatRcode(response.rcode)}`)
           if (response === undefined || response.rcode === Rcode.SERVFAIL) return 'unknown'
           const isTaken = response.rcode === Rcode.NOERROR
@@ -127,7 +127,7 @@ function composeUpdate(label: string, record: Omit<Rr, 'owner' | 'rtype'>, id: n
 const ADDITIONALS_OFFSET = 10
 
 /** Adds a pool whose endpoints come from dynamic updates, with its changes and its judge. */
-export function drawUpdates(history: History, draw: Draw): void {
+export function drawUpdates(history: SimulatedHistory, draw: RandomStream): void {
   const updates = new Updates(history, { ...drawPoolOptions(history, draw), isNested: false })
   const server = (): string => draw.pick(history.layout.servers).name
   updates.add(FIRST_MS, 0, server())

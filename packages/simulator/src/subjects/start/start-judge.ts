@@ -7,13 +7,13 @@ import { read } from '../../world/user.ts'
 import type { World } from '../../world/world.ts'
 
 /** A record that a caller has set for good. */
-export interface Fact {
+export interface StartFact {
   readonly label: string
   readonly qtype: number
   readonly value: string
 }
 
-interface Acknowledged extends Fact {
+interface Acknowledged extends StartFact {
   readonly at: number
   /** When all servers first answered it. */
   spreadAt?: number
@@ -29,7 +29,7 @@ export class StartJudge {
     this.#endMs = endMs
   }
 
-  add(fact: Fact, at: number): void {
+  add(fact: StartFact, at: number): void {
     this.#facts.push({ ...fact, at })
   }
 
@@ -89,7 +89,7 @@ function hasLostIt({ network, layout }: World, { name }: ServerMachine, { spread
 }
 
 /** A challenge has an end: see the subject `instructions`. And what no disk has any more may be gone. */
-function excuseLoss({ network, servers }: World, { qtype }: Fact): Exception | false {
+function excuseLoss({ network, servers }: World, { qtype }: StartFact): Exception | false {
   const has = (kinds: readonly FaultKind[], name?: string): boolean =>
     network.episodes.some(({ fault }) => kinds.includes(fault.kind) && fault.at === (name ?? fault.at))
   if (qtype === Rtype.TXT && has(['clock'])) return 'ES4'
@@ -100,7 +100,7 @@ function excuseLoss({ network, servers }: World, { qtype }: Fact): Exception | f
 async function judgeLack(
   world: World,
   server: ServerMachine,
-  fact: Fact,
+  fact: StartFact,
   rcode: string,
   mustHave: boolean,
 ): Promise<Ruling> {

@@ -1,17 +1,17 @@
 import { Rtype } from '@windrose/dns'
-import { Draw } from '../../draw.ts'
-import { beginHistory, faultStep, type Step } from '../../history.ts'
+import { beginHistory, faultStep, type HistoryStep } from '../../history.ts'
 import { layoutOf } from '../../layout.ts'
 import { play } from '../../play.ts'
+import { RandomStream } from '../../random-stream.ts'
 import { FLEET } from '../../world/faults.ts'
 import { resolve, SECONDARIES, transfer } from '../../world/resolver.ts'
 import { call, read } from '../../world/user.ts'
 import { passDays } from '../sources/days.ts'
 import { START } from './start.ts'
 
-async function playWith(steps: Step[], layout = layoutOf(['ams', 'ord'], { isSigned: false })) {
+async function playWith(steps: HistoryStep[], layout = layoutOf(['ams', 'ord'], { isSigned: false })) {
   const history = beginHistory(1, layout, 60_000)
-  START.add(history, new Draw(1))
+  START.add(history, new RandomStream(1))
   history.settings.zone.secondaries = SECONDARIES
   history.settings.zone.templates = { '*.tenants': 'tenant', '*.deep.down': 'tenant' }
   history.settings.services.fixed = { policy: 'all', pools: { ams: ['10.1.0.1'] } }

@@ -1,11 +1,11 @@
 import { Rtype } from '@windrose/dns'
-import type { Draw } from '../../draw.ts'
-import { faultStep, type History, type Subject, WARM_MS } from '../../history.ts'
+import { faultStep, type SimulatedHistory, type Subject, WARM_MS } from '../../history.ts'
 import { addressAt } from '../../layout.ts'
+import type { RandomStream } from '../../random-stream.ts'
 import { ZONE } from '../../world/configuration.ts'
 import { SECONDARIES } from '../../world/resolver.ts'
 import { call, type Request } from '../../world/user.ts'
-import { type Fact, StartJudge } from './start-judge.ts'
+import { type StartFact, StartJudge } from './start-judge.ts'
 
 /** Records that are in no file, and servers that start without them: S6. Nothing is ever removed, so each denial is wrong. */
 export const START: Subject = {
@@ -41,18 +41,18 @@ export const START: Subject = {
 }
 
 interface Write {
-  readonly fact: Fact
+  readonly fact: StartFact
   readonly request: Request
 }
 
-function endpoint({ layout }: History, label: string, host: number): Write {
+function endpoint({ layout }: SimulatedHistory, label: string, host: number): Write {
   const site = layout.sites[0]!
   const value = addressAt(layout, site, SUBNET, host)
   const path = `services/${label === 'late' ? label : `${label}.${ZONE}`}/pools/${site}/endpoints/${value}`
   return { fact: { label, qtype: Rtype.A, value }, request: { method: 'PUT', path, body: {} } }
 }
 
-function challenge(draw: Draw): Write {
+function challenge(draw: RandomStream): Write {
   const value = draw.hex(22).slice(1)
   return {
     fact: { label: '_acme-challenge.late', qtype: Rtype.TXT, value },
@@ -61,7 +61,7 @@ function challenge(draw: Draw): Write {
 }
 
 /** A server starts, often while the stores are hard to reach, and sometimes once more before they are back. */
-function addStart({ layout, steps, busyMs }: History, draw: Draw): void {
+function addStart({ layout, steps, busyMs }: SimulatedHistory, draw: RandomStream): void {
   const { name: at, site } = draw.pick(layout.servers)
   const atMs = WARM_MS + draw.between(0, busyMs - 50_000)
   const forMs = draw.between(2000, 20_000)

@@ -1,7 +1,7 @@
 import { Rtype } from '@windrose/dns'
-import type { History } from '../../history.ts'
+import type { SimulatedHistory } from '../../history.ts'
 import type { ServerMachine } from '../../host/server-machine.ts'
-import { addressAt, type Layout } from '../../layout.ts'
+import { addressAt, type FleetLayout } from '../../layout.ts'
 import { revisionOf, ZONE } from '../../world/configuration.ts'
 import { CLOSED_PORT } from '../../world/network.ts'
 import { resolve } from '../../world/resolver.ts'
@@ -11,16 +11,16 @@ export const PLATFORM = 'platform'
 /** The teams of these histories. */
 export const TEAMS = ['red', 'green', 'blue'] as const
 /** The platform and the teams. */
-export const OWNERS: readonly Owner[] = [PLATFORM, ...TEAMS]
+export const OWNERS: readonly FileOwnerName[] = [PLATFORM, ...TEAMS]
 /** The name of a team. */
 export type Team = (typeof TEAMS)[number]
 /** The platform or a team. */
-export type Owner = typeof PLATFORM | Team
+export type FileOwnerName = typeof PLATFORM | Team
 
 /** The files of one owner. The TXT record with the owner's name shows which ones a server answers with. */
 export interface Edition {
   readonly number: number
-  readonly change: Change
+  readonly change: TeamChange
 }
 
 /** The platform's own files, and a team before its first apply. */
@@ -35,14 +35,14 @@ export const EXCESSES = ["another owner's record", "another owner's name", 'a pr
 /** Its trial would take 80 s to find the fault. */
 export const SLOW = 'a check that fails slowly'
 /** The ways in which an edition differs from the first. */
-export type Change = typeof SLOW | (typeof OF_TEAM | typeof OF_PLATFORM | typeof EXCESSES)[number]
+export type TeamChange = typeof SLOW | (typeof OF_TEAM | typeof OF_PLATFORM | typeof EXCESSES)[number]
 
 const SUBNET = 80
 /** No server stands there, so the platform can remove it. */
 const SPARE = 'spare'
 
 /** Adds the grants, the tokens and the spare site to the own files. */
-export function addFirstEdition({ layout, settings }: History): void {
+export function addFirstEdition({ layout, settings }: SimulatedHistory): void {
   const grant = (team: Team): object => ({ names: [`${team}.${ZONE}`], networks: [`${homeAddress(layout, team)}/32`] })
   settings.more['teams'] = Object.fromEntries(TEAMS.map((team) => [team, grant(team)]))
   settings.sites[SPARE] = { at: [-60, 0] }
@@ -51,7 +51,7 @@ export function addFirstEdition({ layout, settings }: History): void {
 }
 
 /** Returns the platform's files in an edition. */
-export function platformFiles({ layout, settings: first }: History, { number, change }: Edition): object {
+export function platformFiles({ layout, settings: first }: SimulatedHistory, { number, change }: Edition): object {
   const settings = structuredClone(first)
   if (change === 'no spare site') delete settings.sites[SPARE]
   const records = first.records.map((line) => line.replace(`${PLATFORM} TXT 0`, `${PLATFORM} TXT ${number}`))
@@ -59,7 +59,7 @@ export function platformFiles({ layout, settings: first }: History, { number, ch
 }
 
 /** Returns a team's files in an edition. */
-export function teamFiles(layout: Layout, team: Team, edition: Edition): object {
+export function teamFiles(layout: FleetLayout, team: Team, edition: Edition): object {
   const { number, change } = edition
   const home = layout.sites[0]!
   const other = OWNERS[(OWNERS.indexOf(team) + 1) % OWNERS.length]!
@@ -103,22 +103,22 @@ export function hasSpare(platform: Edition): boolean {
 
 /** Whether an edition exceeds the team's rights. */
 export function isExcess({ change }: Edition): boolean {
-  return EXCESSES.some((one) => one === change)
+  return EXCESSES.some((excess) => excess === change)
 }
 
 /** What a client at the first site gets for the name of a team, in ascending order. */
-export function addressesOf(layout: Layout, team: Team, own: Edition, platform: Edition): readonly string[] {
+export function addressesOf(layout: FleetLayout, team: Team, own: Edition, platform: Edition): readonly string[] {
   const spare = usesSpare(own) && hasSpare(platform) ? [spareAddress(team)] : []
   return own === FIRST || isFenced(own) ? spare : [...spare, homeAddress(layout, team)]
 }
 
 /** The number in an owner's record. Undefined if the server does not answer. */
-export function editionAt(server: ServerMachine, owner: Owner): number | undefined {
+export function editionAt(server: ServerMachine, owner: FileOwnerName): number | undefined {
   const { rcode = 'SERVFAIL', records = [] } = resolve(server, owner, Rtype.TXT) ?? {}
-  return rcode === 'SERVFAIL' ? undefined : Number(records.map((one) => one.split(' ')[1]).join())
+  return rcode === 'SERVFAIL' ? undefined : Number(records.map((record) => record.split(' ')[1]).join())
 }
 
-function homeAddress(layout: Layout, owner: Owner): string {
+function homeAddress(layout: FleetLayout, owner: FileOwnerName): string {
   return addressAt(layout, layout.sites[0]!, SUBNET, OWNERS.indexOf(owner))
 }
 

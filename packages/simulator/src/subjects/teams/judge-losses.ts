@@ -1,20 +1,20 @@
 import type { ConfigBody } from '@windrose/api'
-import { hasHad } from '../../evidence/hearing.ts'
+import { hasHad } from '../../evidence/connectivity.ts'
 import { brokenBy } from '../../ruling.ts'
 import { LOSE_DISK } from '../../world/faults.ts'
 import { call, read } from '../../world/user.ts'
 import type { World } from '../../world/world.ts'
 import { PLATFORM } from './editions.ts'
-import type { Ledger, Listed, Shown } from './ledger.ts'
+import type { Listed, Shown, TeamLedger } from './ledger.ts'
 import type { Owners } from './owners.ts'
 
 /** T4: what an owner was told is applied stays in force, or is a problem that only this owner or a dismissal ends. */
 export class LossJudge {
   readonly #owners: Owners
-  readonly #ledger: Ledger
+  readonly #ledger: TeamLedger
   readonly #fetched = new Set<string>()
 
-  constructor(owners: Owners, ledger: Ledger) {
+  constructor(owners: Owners, ledger: TeamLedger) {
     this.#owners = owners
     this.#ledger = ledger
   }
@@ -30,32 +30,32 @@ export class LossJudge {
       const isNamed = problems.some(({ kind, message }) => kind === 'revision_lost' && message.includes(id))
       const others = this.#ledger.listed
         .values()
-        .filter((one) => one !== lost && one.attempt.owner === owner)
+        .filter((other) => other !== lost && other.attempt.owner === owner)
         .toArray()
       const what = `${reason}, of ${owner}, was applied and is not in force`
       const knew = ({ attempt }: Listed): boolean => attempt.before.lost?.includes(id) === true
-      if (others.some((one) => knew(one) && line.includes(one.rollout.id))) {
+      if (others.some((other) => knew(other) && line.includes(other.rollout.id))) {
         world.rule('T4', brokenBy(isNamed && `${what}; that is still a problem after its owner's next rollout`))
         continue
       }
       // A rollback that overlaps the rollout ends it, also if another server has just called it done.
       const isUndone = this.#owners.attempts.some(
-        (one) =>
-          one.isRollback &&
-          one.owner === owner &&
-          one.response?.body.id === id &&
-          one.response.body.phase === 'aborted',
+        (other) =>
+          other.isRollback &&
+          other.owner === owner &&
+          other.response?.body.id === id &&
+          other.response.body.phase === 'aborted',
       )
       if (this.#owners.dismissed.has(id)) continue
-      const [was, is] = [id, fleet.head].map((one) => this.#ledger.holdingsOf(one)[owner].edition.number)
+      const [was, is] = [id, fleet.head].map((rolloutId) => this.#ledger.holdingsOf(rolloutId)[owner].edition.number)
       // Its files are in force through another rollout.
       if (was === is) continue
-      const keepers = response!.body.servers.flatMap(({ server: one, state }) => {
-        const name = one.split('/')[1]!
+      const keepers = response!.body.servers.flatMap(({ server: serverName, state }) => {
+        const name = serverName.split('/')[1]!
         const hasLostDisk = LOSE_DISK.some((kind) => hasHad(world, kind, name, Number.POSITIVE_INFINITY))
         return state === 'agrees' && !hasLostDisk ? name : []
       })
-      const isReplaced = isUndone || others.some((one) => this.#mayReplace(one, lost))
+      const isReplaced = isUndone || others.some((other) => this.#mayReplace(other, lost))
       const exception = isReplaced ? 'ET4' : keepers.length === 0 && 'ER8'
       world.rule('T4', exception || brokenBy(!isNamed && `${what}, and the status of ${server.name} does not name it`))
       if (!exception && isNamed) void this.#fetch(world, lost, keepers[0]!)

@@ -1,5 +1,5 @@
-import { type Hearing, hasHad, hearingOf, REJOIN_MS } from '../../evidence/hearing.ts'
-import type { History } from '../../history.ts'
+import { type Connectivity, connectivityOf, hasHad, REJOIN_MS } from '../../evidence/connectivity.ts'
+import type { SimulatedHistory } from '../../history.ts'
 import { brokenBy, type Ruling } from '../../ruling.ts'
 import type { World } from '../../world/world.ts'
 import { ROLLOUT_MS } from '../rollouts/judge-outcome.ts'
@@ -7,23 +7,23 @@ import { isRunning } from '../rollouts/operators.ts'
 import { addressesOf, isExcess, OWNERS, PLATFORM } from './editions.ts'
 import { LossJudge } from './judge-losses.ts'
 import { listMisfits, OutcomeJudge } from './judge-outcome.ts'
-import { formatAnswers, Ledger, type Listed, type Shown } from './ledger.ts'
-import type { Attempt, Owners } from './owners.ts'
+import { formatAnswers, type Listed, type Shown, TeamLedger } from './ledger.ts'
+import type { Owners, TeamAttempt } from './owners.ts'
 
 /** T1 to T5. */
 export class TeamJudge {
   readonly #owners: Owners
-  readonly #ledger: Ledger
-  readonly #hearing: Hearing
+  readonly #ledger: TeamLedger
+  readonly #hearing: Connectivity
   readonly #outcomes: OutcomeJudge
   readonly #losses: LossJudge
   /** By server, process and rollout: when it was first listed as running. */
   readonly #runningSince = new Map<string, number>()
 
-  constructor(history: History, owners: Owners) {
+  constructor(history: SimulatedHistory, owners: Owners) {
     this.#owners = owners
-    this.#ledger = new Ledger(owners.attempts)
-    this.#hearing = hearingOf(history)
+    this.#ledger = new TeamLedger(owners.attempts)
+    this.#hearing = connectivityOf(history)
     this.#outcomes = new OutcomeJudge(owners.attempts, this.#ledger, this.#hearing)
     this.#losses = new LossJudge(owners, this.#ledger)
   }
@@ -32,7 +32,7 @@ export class TeamJudge {
     if (this.#owners.attempts.length === 0) return
     const { now } = world.timeline
     await this.#ledger.observe(world)
-    for (const one of this.#ledger.listed.values()) if (one.listedAt === now) this.#judgeBegun(world, one)
+    for (const listed of this.#ledger.listed.values()) if (listed.listedAt === now) this.#judgeBegun(world, listed)
     for (const shown of this.#ledger.shown) {
       if (shown.fleet.settled) this.#judgeServed(world, shown, shown.fleet.head)
       else this.#judgeHold(world, shown)
@@ -57,11 +57,12 @@ export class TeamJudge {
   }
 
   /** T5: no team has passed the platform while it waited. */
-  #judgeTurn({ reason, sentAt }: Attempt): Ruling {
+  #judgeTurn({ reason, sentAt }: TeamAttempt): Ruling {
     if (this.#hearing.wholeSince > sentAt - REJOIN_MS) return 'ET3'
     const { attempt } =
-      this.#ledger.listed.values().find((one) => one.attempt.owner !== PLATFORM && one.listedAt > sentAt + QUEUED_MS) ??
-      {}
+      this.#ledger.listed
+        .values()
+        .find((listed) => listed.attempt.owner !== PLATFORM && listed.listedAt > sentAt + QUEUED_MS) ?? {}
     return brokenBy(attempt && `${attempt.reason}, of ${attempt.owner}, began while ${reason} of the platform waited`)
   }
 
@@ -103,7 +104,7 @@ export class TeamJudge {
     if (exception) return world.rule('T4 calm', exception)
     const other = shown.find(({ answers }) => answers.join() !== shown[0]!.answers.join())
     world.rule('T4 calm', brokenBy(other && `all hear each other, and ${other.server.name} answers ${other.answers}`))
-    for (const one of shown) this.#judgeServed(world, one, shown[0]!.fleet.head)
+    for (const entry of shown) this.#judgeServed(world, entry, shown[0]!.fleet.head)
     await this.#losses.judge(world, shown[(world.timeline.now / CALM_EVERY_MS) % shown.length]!)
   }
 }

@@ -4,8 +4,8 @@ import { ask } from '../../world/user.ts'
 import type { World } from '../../world/world.ts'
 import { listAtOnce } from '../rollouts/ledger.ts'
 import { isRunning } from '../rollouts/operators.ts'
-import { type Edition, editionAt, FIRST, OWNERS, type Owner } from './editions.ts'
-import type { Attempt } from './owners.ts'
+import { type Edition, editionAt, FIRST, type FileOwnerName, OWNERS } from './editions.ts'
+import type { TeamAttempt } from './owners.ts'
 
 /** What a revision must have of one owner. */
 export interface Holding {
@@ -15,7 +15,7 @@ export interface Holding {
 }
 
 /** The edition that each owner has in one revision. */
-export type Holdings = Readonly<Record<Owner, Holding>>
+export type Holdings = Readonly<Record<FileOwnerName, Holding>>
 
 /** What one server shows at one moment. */
 export interface Shown {
@@ -28,21 +28,21 @@ export interface Shown {
 /** A rollout, its request, and when a server first listed it. */
 export interface Listed {
   rollout: RolloutBody
-  readonly attempt: Attempt
+  readonly attempt: TeamAttempt
   readonly listedAt: number
 }
 
 /** Every rollout that a server has listed. What a rollout stands for follows from its parent and its request alone. */
-export class Ledger {
+export class TeamLedger {
   readonly listed: Map<string, Listed> = new Map()
   /** Of the servers that answer now. */
   shown: readonly Shown[] = []
-  readonly #attempts: readonly Attempt[]
+  readonly #attempts: readonly TeamAttempt[]
   readonly #done = new Set<string>()
   /** By server and rollout: when it first listed that as ended. */
   readonly #learntAt = new Map<string, number>()
 
-  constructor(attempts: readonly Attempt[]) {
+  constructor(attempts: readonly TeamAttempt[]) {
     this.#attempts = attempts
   }
 
@@ -92,12 +92,12 @@ export class Ledger {
 }
 
 /** An attempt changes the files of its owner, and of nobody else. */
-export function after(before: Holdings, { owner, edition }: Attempt): Holdings {
+export function after(before: Holdings, { owner, edition }: TeamAttempt): Holdings {
   const { edition: present, previous = present } = before[owner]
   return { ...before, [owner]: { edition: edition ?? previous, previous: present } }
 }
 
-export function formatAnswers(owner: Owner, edition: number | undefined, addresses: readonly string[]): string {
+export function formatAnswers(owner: FileOwnerName, edition: number | undefined, addresses: readonly string[]): string {
   return `${owner} with edition ${edition} and ${addresses.join(' ') || 'no address'}`
 }
 

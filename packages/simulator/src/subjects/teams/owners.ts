@@ -1,25 +1,25 @@
 import type { RolloutBody, RolloutsBody } from '@windrose/api'
-import type { History } from '../../history.ts'
+import type { SimulatedHistory } from '../../history.ts'
 import type { ServerMachine } from '../../host/server-machine.ts'
 import { brokenBy } from '../../ruling.ts'
 import { call, type Request, type Response } from '../../world/user.ts'
 import type { World } from '../../world/world.ts'
 import {
-  type Change,
   type Edition,
   FIRST,
-  type Owner,
+  type FileOwnerName,
   PLATFORM,
   platformFiles,
   type Team,
+  type TeamChange,
   teamFiles,
 } from './editions.ts'
 
 /** One run of `apply` or `rollback`, and what its owner has seen. */
-export interface Attempt {
+export interface TeamAttempt {
   /** Its rollouts have this reason, by which judges know them also if no response arrives. */
   readonly reason: string
-  readonly owner: Owner
+  readonly owner: FileOwnerName
   /** Undefined for a rollback to the previous files. */
   readonly edition: Edition | undefined
   readonly isRollback: boolean
@@ -33,21 +33,21 @@ export interface Attempt {
   endedAt?: number
 }
 
-type Wish = Pick<Attempt, 'owner' | 'edition' | 'isRollback' | 'overrule'>
+type Wish = Pick<TeamAttempt, 'owner' | 'edition' | 'isRollback' | 'overrule'>
 
 /** The platform and the teams, which do what the commands do, each with its own token. The methods add steps. */
 export class Owners {
-  readonly attempts: Attempt[] = []
+  readonly attempts: TeamAttempt[] = []
   /** The lost rollouts whose dismissal was sent. */
   readonly dismissed: Set<string> = new Set()
-  readonly #history: History
+  readonly #history: SimulatedHistory
   #editions = 0
 
-  constructor(history: History) {
+  constructor(history: SimulatedHistory) {
     this.#history = history
   }
 
-  apply(atMs: number, at: string, owner: Owner, change: Change, overrule: readonly Team[] = []): void {
+  apply(atMs: number, at: string, owner: FileOwnerName, change: TeamChange, overrule: readonly Team[] = []): void {
     const edition = { number: ++this.#editions, change }
     const text = `${owner} applies edition ${edition.number}, with ${change}, at ${at}${formatOverruled(overrule)}`
     this.#step(atMs, text, (world) => {
@@ -59,7 +59,7 @@ export class Owners {
     })
   }
 
-  rollBack(atMs: number, at: string, owner: Owner, overrule: readonly Team[] = []): void {
+  rollBack(atMs: number, at: string, owner: FileOwnerName, overrule: readonly Team[] = []): void {
     const request = { method: 'POST', path: owner === PLATFORM ? 'rollbacks' : `teams/${owner}/rollbacks` } as const
     this.#step(atMs, `${owner} rolls back at ${at}${formatOverruled(overrule)}`, (world) =>
       this.#attempt(world, world.server(at), { owner, edition: undefined, isRollback: true, overrule }, request),
@@ -110,7 +110,7 @@ export class Owners {
     const before = await list(world, server)
     if (before?.rollouts === undefined) return
     const reason = `attempt ${this.attempts.length + 1}`
-    const attempt: Attempt = { ...wish, reason, server, sentAt: world.timeline.now, before }
+    const attempt: TeamAttempt = { ...wish, reason, server, sentAt: world.timeline.now, before }
     this.attempts.push(attempt)
     const body = {
       ...request.body,

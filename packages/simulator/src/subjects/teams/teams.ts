@@ -1,7 +1,16 @@
-import type { Draw } from '../../draw.ts'
-import { faultStep, type History, type Subject, WARM_MS } from '../../history.ts'
+import { faultStep, type SimulatedHistory, type Subject, WARM_MS } from '../../history.ts'
+import type { RandomStream } from '../../random-stream.ts'
 import { ROLLOUTS } from '../rollouts/rollouts.ts'
-import { addFirstEdition, EXCESSES, OF_PLATFORM, OF_TEAM, OWNERS, type Owner, PLATFORM, TEAMS } from './editions.ts'
+import {
+  addFirstEdition,
+  EXCESSES,
+  type FileOwnerName,
+  OF_PLATFORM,
+  OF_TEAM,
+  OWNERS,
+  PLATFORM,
+  TEAMS,
+} from './editions.ts'
 import { TeamJudge } from './judge.ts'
 import { Owners } from './owners.ts'
 
@@ -23,7 +32,7 @@ export const TEAM_FILES: Subject = {
 }
 
 /** Adds the grants and the judge. */
-export function addTeams(history: History): Owners {
+export function addTeams(history: SimulatedHistory): Owners {
   const owners = new Owners(history)
   addFirstEdition(history)
   const judge = new TeamJudge(history, owners)
@@ -32,9 +41,9 @@ export function addTeams(history: History): Owners {
 }
 
 interface Stage {
-  readonly history: History
+  readonly history: SimulatedHistory
   readonly owners: Owners
-  readonly draw: Draw
+  readonly draw: RandomStream
   /** Draws a server. */
   readonly at: () => string
 }
@@ -42,7 +51,7 @@ interface Stage {
 /** Adds a few steps from a time on, and returns how long they take. */
 type Scene = (stage: Stage, atMs: number) => number
 
-function change({ owners, draw }: Stage, atMs: number, at: string, owner: Owner): void {
+function change({ owners, draw }: Stage, atMs: number, at: string, owner: FileOwnerName): void {
   const overrule = owner === PLATFORM && draw.chance(0.3) ? [draw.pick(TEAMS)] : []
   if (draw.chance(0.75)) owners.apply(atMs, at, owner, draw.pick(owner === PLATFORM ? OF_PLATFORM : OF_TEAM), overrule)
   else if (owner === PLATFORM && draw.chance(0.4)) owners.returnToFiles(atMs, at)
@@ -60,7 +69,7 @@ const atOnce: Scene = (stage, atMs) => {
 /** An owner takes its change back, while another makes one. */
 const regret: Scene = (stage, atMs) => {
   const { owners, draw, at } = stage
-  const [owner, other] = draw.some(OWNERS, 2) as [Owner, Owner]
+  const [owner, other] = draw.some(OWNERS, 2) as [FileOwnerName, FileOwnerName]
   const afterMs = draw.pick([1200, 2500, 10_000])
   owners.apply(atMs, at(), owner, 'only a record')
   change(stage, atMs + draw.between(0, afterMs), at(), other)

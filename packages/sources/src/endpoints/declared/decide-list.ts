@@ -1,5 +1,5 @@
 import type { ListedEndpoint } from '../lists/source-list.ts'
-import { digestOf, type Known, type Reading, vote } from './readings.ts'
+import { endpointsDigest, type KnownListReading, type ListReading, mergeReadings } from './readings.ts'
 
 /*
  * Whether a server writes what it reads in a file or an SRV name into the list of the fleet. All servers ask this, and may read
@@ -11,7 +11,7 @@ import { digestOf, type Known, type Reading, vote } from './readings.ts'
 export const STALE_MS = 300_000
 
 /** What this server reads. Only files have the two times, in epoch milliseconds. */
-export interface OwnReading extends Known {
+export interface OwnReading extends KnownListReading {
   readonly modifiedAt: number | undefined
   /** Since when the file has had these endpoints: writing the same ones again does not make it newer. */
   readonly contentAt: number | undefined
@@ -31,20 +31,20 @@ export interface CurrentVersion {
 }
 
 /** What a server knows when it decides on the list of a file or an SRV name. */
-export interface Situation {
+export interface ListInputs {
   readonly own: OwnReading
   /** Whether the own reading has changed, or has come back after a failure, since the last decision. */
   readonly change: 'changed' | 'recovered' | undefined
   /** The readings of the other living servers, by `VANTAGE/NAME`. */
-  readonly others: ReadonlyMap<string, Reading>
+  readonly others: ReadonlyMap<string, ListReading>
   /** The endpoints of the list. */
-  readonly listed: Known
+  readonly listed: KnownListReading
   /** Undefined if the source has no list. */
   readonly current: CurrentVersion | undefined
 }
 
 /** What a server does with the list of a file or an SRV name. */
-export type Decision =
+export type ListDecision =
   | { readonly action: 'keep' }
   /** Keep the list, and do not use the first reading of the file later either, when the server that contradicts it is away. */
   | { readonly action: 'overrule' }
@@ -57,22 +57,22 @@ export type Decision =
       readonly contentAt?: number | undefined
     }
 
-const KEEP: Decision = { action: 'keep' }
+const KEEP: ListDecision = { action: 'keep' }
 
 /** Decides on the list of an SRV name. The readings of the servers are votes. */
-export function decideSrvList(situation: Situation): Decision {
+export function decideSrvList(situation: ListInputs): ListDecision {
   const { own, listed, current } = situation
   const endpoints = countVotes(situation)
   if (endpoints === undefined) return KEEP
-  const write: Decision = { action: 'write', endpoints }
+  const write: ListDecision = { action: 'write', endpoints }
   if (current === undefined) return endpoints.length > 0 ? write : KEEP
-  const digest = endpoints === own.endpoints ? own.digest : digestOf(endpoints)
+  const digest = endpoints === own.endpoints ? own.digest : endpointsDigest(endpoints)
   if (digest === listed.digest) return isRenewalDue(situation, current) ? write : KEEP
   return endpoints.length > 0 || mayEmpty(situation, current) ? write : KEEP
 }
 
 /** Decides on the list of a file. Of two contents, the later one wins. `isOverruled`: an earlier decision was `overrule`. */
-export function decideFileList(situation: Situation, isOverruled: boolean, wallMs: number): Decision {
+export function decideFileList(situation: ListInputs, isOverruled: boolean, wallMs: number): ListDecision {
   const { own, listed, current } = situation
   const write = { action: 'write', endpoints: own.endpoints, contentAt: own.contentAt } as const
   const isEmpty = own.endpoints.length === 0
@@ -89,7 +89,7 @@ export function decideFileList(situation: Situation, isOverruled: boolean, wallM
   return compareFileTimes(situation, current, wallMs)
 }
 
-function compareFileTimes({ own, change }: Situation, current: CurrentVersion, wallMs: number): Decision {
+function compareFileTimes({ own, change }: ListInputs, current: CurrentVersion, wallMs: number): ListDecision {
   const { endpoints, contentAt, modifiedAt } = own
   const { isOwn, contentAt: listAt } = current
   const isStale = current.freshMs <= 0
@@ -105,25 +105,25 @@ function compareFileTimes({ own, change }: Situation, current: CurrentVersion, w
 }
 
 /** The last writer renews first, so the others need not. */
-function isRenewalDue({ change }: Situation, { isOwn, freshMs }: CurrentVersion): boolean {
+function isRenewalDue({ change }: ListInputs, { isOwn, freshMs }: CurrentVersion): boolean {
   return change === 'recovered' || freshMs < (isOwn ? 0.6 : 0.3) * STALE_MS
 }
 
 /** A new server waits for the writer of the list, which may be the only server that can read the source. */
-function mayEmpty(situation: Situation, { isOwn, server }: CurrentVersion): boolean {
+function mayEmpty(situation: ListInputs, { isOwn, server }: CurrentVersion): boolean {
   return !isStillRead(situation) && (!situation.own.isFirst || isOwn || situation.others.has(server))
 }
 
-function isStillRead({ others, listed }: Situation): boolean {
+function isStillRead({ others, listed }: ListInputs): boolean {
   return others.values().some(({ digest }) => digest === listed.digest)
 }
 
 /** Undefined for a moment after the list has changed, until the servers that agreed with the last one have shared their readings. */
-function countVotes({ own, listed, others }: Situation): readonly ListedEndpoint[] | undefined {
+function countVotes({ own, listed, others }: ListInputs): readonly ListedEndpoint[] | undefined {
   const differing = others.values().some(({ digest }) => digest !== own.digest)
   if (!differing) return own.endpoints
   const votes = [own, ...others.values()].map(
-    ({ digest, endpoints }) => endpoints ?? [own, listed].find((one) => one.digest === digest)?.endpoints,
+    ({ digest, endpoints }) => endpoints ?? [own, listed].find((reading) => reading.digest === digest)?.endpoints,
   )
-  return votes.includes(undefined) ? undefined : vote(votes as (readonly ListedEndpoint[])[])
+  return votes.includes(undefined) ? undefined : mergeReadings(votes as (readonly ListedEndpoint[])[])
 }

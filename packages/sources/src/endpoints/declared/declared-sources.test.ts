@@ -5,7 +5,7 @@ import { CONFIG, openFixture } from '@windrose/server/testing/server'
 import { realMachine } from '@windrose/system'
 import { TestClock } from '../../../../system/src/testing/test-clock.ts'
 import { STALE_MS } from './decide-list.ts'
-import { POLL_MS } from './declared-sources.ts'
+import { SOURCE_POLL_MS } from './declared-sources.ts'
 import { FILE_OCTETS_MAX } from './file-reader.ts'
 
 const KEY = 'plain/fra/file:asg'
@@ -25,7 +25,7 @@ afterEach(async () => {
 async function open(config = OF_FILE, name = 'ns1', host = {}) {
   const polls = []
   const every = (ms, run) => {
-    if (ms === POLL_MS) polls.push(run)
+    if (ms === SOURCE_POLL_MS) polls.push(run)
     return () => undefined
   }
   const disk = { ...realMachine.disk, stat: async (path) => statSync(path) }
@@ -195,7 +195,9 @@ b. A 192.0.2.11\nb. AAAA 2001:db8::11\nc. A 192.0.2.12`)
   const rcodes = new Map()
   const ask = async ({ qname, qtype }) => {
     const rcode = rcodes.get(formatName(qname)) ?? Rcode.NOERROR
-    const answers = zone.filter((one) => !rcode && formatName(one.owner) === formatName(qname) && one.rtype === qtype)
+    const answers = zone.filter(
+      (record) => !rcode && formatName(record.owner) === formatName(qname) && record.rtype === qtype,
+    )
     const additionals = records('a. 30 A 192.0.2.10\nother. 30 A 192.0.2.66')
     return { ...queryMessage({ qname, qtype, id: 1 }), qr: true, rcode, answers, additionals }
   }
@@ -221,7 +223,7 @@ describe('an SRV target that does not resolve', () => {
   const ask = async ({ qname, qtype }) => {
     const lines = hosts.map((n) => `_web. 1 SRV ${n < 20 ? 1 : 2} 1 80 n${n}.\nn${n}. 1 A 192.0.2.${n}`)
     const { records } = readMasterFile({ file: '', origin: ROOT, text: lines.join('\n') })
-    const answers = records.filter((one) => formatName(one.owner) === formatName(qname) && one.rtype === qtype)
+    const answers = records.filter((record) => formatName(record.owner) === formatName(qname) && record.rtype === qtype)
     const rcode = failing.some((n) => formatName(qname) === `n${n}.`) ? Rcode.SERVFAIL : Rcode.NOERROR
     return { ...queryMessage({ qname, qtype, id: 1 }), qr: true, rcode, answers }
   }

@@ -4,12 +4,12 @@ import { type ListState, staleAtOf } from '../lists/list-state.ts'
 import { listKey } from '../lists/source-list.ts'
 import type { WithSources } from '../source-writer.ts'
 import { fileReader } from './file-reader.ts'
-import { Publisher, REMOVED, type SourceReading } from './publisher.ts'
-import { Readings } from './readings.ts'
+import { ListPublisher, REMOVED, type SourceReading } from './list-publisher.ts'
+import { ListReadings } from './readings.ts'
 import { readSrv, SRV_WAITS } from './srv-reader.ts'
 
 interface Followed {
-  readonly publisher: Publisher
+  readonly publisher: ListPublisher
   /** A file is polled, and an SRV name is looked up when its TTL ends. */
   readonly readFile?: ReturnType<typeof fileReader>
   readonly lookUp?: () => ReturnType<typeof readSrv>
@@ -22,7 +22,7 @@ export function followDeclaredSources(server: WithSources): void {
   const { clock } = host
   /** By the declaration as JSON. */
   let followed = new Map<string, Followed>()
-  const readings = new Readings(fleet)
+  const readings = new ListReadings(fleet)
   let sweptAt = Number.NEGATIVE_INFINITY
   const quietUntil = clock.monotonicMs() + STORES_MS
   const srvNames = new NameFollower<SourceReading | undefined>({
@@ -52,7 +52,7 @@ export function followDeclaredSources(server: WithSources): void {
         key,
         before.get(key) ?? {
           ...reader,
-          publisher: new Publisher(server, declared, readings, publishers.get(listKey(declared))),
+          publisher: new ListPublisher(server, declared, readings, publishers.get(listKey(declared))),
           isBusy: false,
         },
       )
@@ -69,21 +69,21 @@ export function followDeclaredSources(server: WithSources): void {
 
   /** Reads what has changed, and publishes what is new or due. A source that hangs does not hold up the others. */
   async function poll(): Promise<void> {
-    await Promise.all([sweep(), ...[...followed].map(([key, one]) => pollOne(key, one))])
+    await Promise.all([sweep(), ...[...followed].map(([key, source]) => pollOne(key, source))])
     readings.flush()
   }
 
-  async function pollOne(key: string, one: Followed): Promise<void> {
-    if (one.isBusy) return
-    one.isBusy = true
+  async function pollOne(key: string, source: Followed): Promise<void> {
+    if (source.isBusy) return
+    source.isBusy = true
     try {
-      const reading = await one.readFile?.()
-      if (followed.get(key) !== one || lifecycle.stopping.aborted) return
-      if (reading !== undefined) one.publisher.take(reading)
-      one.publisher.announce(knowsLists())
-      if (knowsLists()) await one.publisher.publish()
+      const reading = await source.readFile?.()
+      if (followed.get(key) !== source || lifecycle.stopping.aborted) return
+      if (reading !== undefined) source.publisher.take(reading)
+      source.publisher.announce(knowsLists())
+      if (knowsLists()) await source.publisher.publish()
     } finally {
-      one.isBusy = false
+      source.isBusy = false
     }
   }
 
@@ -100,11 +100,11 @@ export function followDeclaredSources(server: WithSources): void {
 
   served.followFiles(adopt)
   adopt()
-  clock.every(POLL_MS, poll)
+  clock.every(SOURCE_POLL_MS, poll)
 }
 
 /** The time between two looks at the declared sources. */
-export const POLL_MS = 250
+export const SOURCE_POLL_MS = 250
 const SWEEP_MS = 5000
 const STORES_MS = 5000
 

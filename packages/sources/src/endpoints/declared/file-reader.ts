@@ -1,6 +1,6 @@
-import { decodeText, FileWatcher, loadRegularFile, type Machine, reasonOf } from '@windrose/system'
+import { decodeText, describeFileError, FileWatcher, loadRegularFile, type Machine } from '@windrose/system'
+import type { SourceReading } from './list-publisher.ts'
 import { parseEndpointFile } from './parse-endpoint-file.ts'
-import type { SourceReading } from './publisher.ts'
 
 /**
  * Returns a function that reads a file when it has changed and then stood still, and otherwise resolves to undefined. Call it every
@@ -42,7 +42,7 @@ export function fileReader(
     read().catch((error) => {
       // A file may become readable without a new write.
       watcher.reportAgain()
-      return unreadable(reasonOf(error))
+      return unreadable(describeFileError(error))
     })
 }
 

@@ -32,7 +32,7 @@ export class KnownTargets {
     // An address that this process has never resolved, as after a restart, may belong to any target of its rank.
     const mayBelong = ({ address, standby }: ListedEndpoint): boolean =>
       known.has(address) ? known.get(address)!.length > 0 : standby === true || !unresolved.isStandby
-    const kept = listed.filter((one) => !read.has(one.address) && mayBelong(one))
+    const kept = listed.filter((endpoint) => !read.has(endpoint.address) && mayBelong(endpoint))
     // In a full list, standby endpoints give up their room.
     return [...endpoints, ...kept]
       .sort((a, b) => Number(a.standby ?? 0) - Number(b.standby ?? 0))

@@ -18,7 +18,9 @@ test('lines give their addresses and weights, whatever spaces, ports and comment
   )
   await fc.assert(
     fc.property(fc.array(anyLine), (lines) => {
-      const text = lines.map(([one, weight, hasPort, end]) => `${hasPort ? withPort(one) : one} ${weight ?? ''}${end}`)
+      const text = lines.map(
+        ([host, weight, hasPort, end]) => `${hasPort ? withPort(host) : host} ${weight ?? ''}${end}`,
+      )
       const expected = lines.map(([address, weight]) => ({ address, weight: weight ?? 1 }))
       expect(parseEndpointFile(text.join('\n'), {})).toEqual(expected)
     }),

@@ -112,7 +112,7 @@ function chooseTargets(
   for (const [i, group] of groups.entries()) {
     // Programs in Go write null for an empty list.
     const { targets, labels } = Object(group) as { targets?: unknown; labels?: Record<string, unknown> | null }
-    if (targets !== null && !(Array.isArray(targets) && targets.every((one) => typeof one === 'string'))) {
+    if (targets !== null && !(Array.isArray(targets) && targets.every((target) => typeof target === 'string'))) {
       return { problem: `group ${i + 1}: expected { "targets": ["192.0.2.1:80"] }`, ...lineOf([i]) }
     }
     if (hasMisplacedLabels(group, Object.keys(wanted))) {

@@ -3,8 +3,8 @@ import { type Disk, decodeText } from '@windrose/system'
 import type { ReadSource } from '@windrose/what-if'
 import { readEndpoints } from '../read-endpoints.ts'
 import { FILE_OCTETS_MAX } from './file-reader.ts'
+import type { SourceReading } from './list-publisher.ts'
 import { findUnreadableInList, parseEndpointFile } from './parse-endpoint-file.ts'
-import type { SourceReading } from './publisher.ts'
 import { readSrv } from './srv-reader.ts'
 
 /** Reads sources for a plan, with the parsers and limits of those that a server follows. */

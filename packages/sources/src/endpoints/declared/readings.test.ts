@@ -1,4 +1,4 @@
-import { vote } from './readings.ts'
+import { mergeReadings } from './readings.ts'
 
 const reading = (text) => [...text].map((host) => ({ address: `192.0.2.${host}` }))
 
@@ -9,20 +9,20 @@ test.each([
   ['without a majority, all count', ['1', '2', '3'], '123'],
   ['all are empty', ['', ''], ''],
 ])('readings of an SRV name: %s', (_, readings, list) => {
-  expect(vote(readings.map(reading))).toEqual(reading(list))
+  expect(mergeReadings(readings.map(reading))).toEqual(reading(list))
 })
 
 test('the middle weight counts, whichever server counts', () => {
   const readings = [9, 2, 4].map((weight) => [{ address: '192.0.2.1', weight }])
-  expect([vote(readings), vote(readings.toReversed())]).toEqual([readings[2], readings[2]])
+  expect([mergeReadings(readings), mergeReadings(readings.toReversed())]).toEqual([readings[2], readings[2]])
 })
 
 test('standby endpoints are voted on too, and never stand in for a first priority without a majority', () => {
-  const standby = (text) => reading(text).map((one) => ({ ...one, standby: true }))
+  const standby = (text) => reading(text).map((endpoint) => ({ ...endpoint, standby: true }))
   const readings = [
     ['1', '89'],
     ['2', '9'],
     ['3', '9'],
   ].map(([first, later]) => [...reading(first), ...standby(later)])
-  expect(vote(readings)).toEqual([...reading('123'), ...standby('9')])
+  expect(mergeReadings(readings)).toEqual([...reading('123'), ...standby('9')])
 })

@@ -11,7 +11,7 @@ import {
 import { formatAddress } from '@windrose/ip'
 import { SOURCE_LIMITS } from '../lists/source-list.ts'
 import type { GivenEndpoint } from '../read-endpoints.ts'
-import type { SourceReading } from './publisher.ts'
+import type { SourceReading } from './list-publisher.ts'
 
 /** When a name is looked up again: after its TTL, or after a failure or an empty answer. */
 export const SRV_WAITS = { refreshMs: [2000, 300_000], retryMs: [5000, 5000], retriesFromStart: true } as const
@@ -68,7 +68,7 @@ function endpointsOf(targets: SrvLookup['targets'], first: number): readonly Giv
       found.set(text, { priority, weight: Math.min(65_535, known.weight + Math.max(1, weight)) })
   }
   return [...found]
-    .sort(([a, one], [b, other]) => one.priority - other.priority || (a < b ? -1 : 1))
+    .sort(([a, aTarget], [b, bTarget]) => aTarget.priority - bTarget.priority || (a < b ? -1 : 1))
     .map(
       ([address, { priority, weight }]): GivenEndpoint => ({
         address,

@@ -36,15 +36,17 @@ test('servers that took messages apart end with the list of one server that took
         alone = edit(alone, 100 * (i + 1), change)
       }
       const all = lists.filter(Boolean)
-      const [one, other] = [all, all.toReversed()].map((order, i) => order.reduce((a, b) => joinLists(a, b, `j/${i}`)))
-      expect([addressesOf(one), addressesOf(other), isSourceList(one)]).toEqual([
+      const [first, other] = [all, all.toReversed()].map((order, i) =>
+        order.reduce((a, b) => joinLists(a, b, `j/${i}`)),
+      )
+      expect([addressesOf(first), addressesOf(other), isSourceList(first)]).toEqual([
         addressesOf(alone),
         addressesOf(alone),
         true,
       ])
-      expect([one.edits.replaced, other.edits.replaced]).toEqual([alone.edits.replaced, alone.edits.replaced])
+      expect([first.edits.replaced, other.edits.replaced]).toEqual([alone.edits.replaced, alone.edits.replaced])
       // Otherwise servers would make new versions for ever.
-      expect([one, other]).toContain(joinLists(one, other, 'j/2'))
+      expect([first, other]).toContain(joinLists(first, other, 'j/2'))
     }),
     { numRuns: 300 },
   )

@@ -1,6 +1,6 @@
 import {
-  type Edits,
-  familyOf,
+  type AddressEdits,
+  familyIndexOf,
   isLaterList,
   type ListedEndpoint,
   listedIn,
@@ -15,7 +15,7 @@ import { TOMBSTONE_MS } from './tombstones.ts'
  */
 
 /** What one message does to a list, besides giving its endpoints. */
-export interface Edit {
+export interface ListEdit {
   /** The addresses that it adds or removes by name, also if that changes nothing on this server. */
   readonly named: readonly string[]
   /** The named addresses that it removes in favour of others. */
@@ -27,11 +27,11 @@ export interface Edit {
 /** The edits of the version `at` that follows `known`. Without that, all that is older than `floor` counts as removed. */
 export function editsAfter(
   known: SourceList | undefined,
-  { named, cleared, replaced = [] }: Edit,
+  { named, cleared, replaced = [] }: ListEdit,
   { endpoints, at }: Pick<SourceList, 'endpoints' | 'at'>,
   floor: number,
-): Edits {
-  const before: Edits = known === undefined ? { at: {}, others: [floor, floor] } : editsOf(known)
+): AddressEdits {
+  const before: AddressEdits = known === undefined ? { at: {}, others: [floor, floor] } : editsOf(known)
   const others = ([0, 1] as const).map((family) => (cleared.includes(family) ? at : before.others[family]!))
   const times = {
     ...before.at,
@@ -42,13 +42,13 @@ export function editsAfter(
 }
 
 /** Merges two versions. Returns the later one if it has all changes, and otherwise a new version by `server`. */
-export function joinLists(one: SourceList, other: SourceList, server: string): SourceList {
-  const [later, earlier] = isLaterList(other, one) ? [other, one] : [one, other]
+export function joinLists(a: SourceList, b: SourceList, server: string): SourceList {
+  const [later, earlier] = isLaterList(b, a) ? [b, a] : [a, b]
   const sides = [later, earlier].map((list) => {
     const indexes = new Map(list.endpoints.map(({ address }, i) => [address, i]))
     return { list, edits: editsOf(list), indexes, replacedThere: new Set(list.edits?.replaced) }
   })
-  const timeOf = ({ edits }: Side, address: string): number => edits.at[address] ?? edits.others[familyOf(address)]
+  const timeOf = ({ edits }: Side, address: string): number => edits.at[address] ?? edits.others[familyIndexOf(address)]
   type Side = (typeof sides)[number]
   const [first, second] = sides as [Side, Side]
   const times: Record<string, number> = {}
@@ -73,26 +73,26 @@ export function joinLists(one: SourceList, other: SourceList, server: string): S
   return { ...later, endpoints, since: fitting.map(({ since }) => since), edits, at: later.at + 1, server }
 }
 
-function editsOf(list: SourceList): Edits {
+function editsOf(list: SourceList): AddressEdits {
   const { at } = list
   return list.edits ?? { at: Object.fromEntries(listedIn(list).map(({ address }) => [address, at])), others: [at, at] }
 }
 
 /** Sorts edits, and drops the tombstones that `others` implies. Old tombstones, and those past the limit, raise `others`. */
 function prune(
-  edits: Omit<Edits, 'others'>,
+  edits: Omit<AddressEdits, 'others'>,
   given: readonly number[],
   endpoints: readonly ListedEndpoint[],
   now: number,
-): Edits {
+): AddressEdits {
   const listed = new Set(endpoints.flatMap(({ address, heldUntil }) => (heldUntil === undefined ? address : [])))
   const others: [number, number] = [given[0]!, given[1]!]
-  const newestFirst = Object.entries(edits.at).sort(([a, one], [b, other]) => other - one || (a < b ? -1 : 1))
+  const newestFirst = Object.entries(edits.at).sort(([a, aTime], [b, bTime]) => bTime - aTime || (a < b ? -1 : 1))
   for (const [i, [address, at]] of newestFirst.filter(([address]) => !listed.has(address)).entries()) {
-    const family = familyOf(address)
+    const family = familyIndexOf(address)
     if (i >= SOURCE_LIMITS.removedAddresses || at < now - TOMBSTONE_MS) others[family] = Math.max(others[family], at)
   }
-  const kept = newestFirst.filter(([address, at]) => listed.has(address) || at > others[familyOf(address)])
+  const kept = newestFirst.filter(([address, at]) => listed.has(address) || at > others[familyIndexOf(address)])
   const marked = new Set(edits.replaced)
   const replaced = kept.flatMap(([address]) => (marked.has(address) && !listed.has(address) ? address : []))
   return { at: Object.fromEntries(kept), others, ...(replaced.length > 0 && { replaced }) }

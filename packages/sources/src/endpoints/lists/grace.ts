@@ -1,7 +1,14 @@
 import type { HealthView } from './health-view.ts'
-import { answeredOf, type Grace, type HeldEndpoint, type ListState, timeFailure } from './list-state.ts'
+import { answeredHeldOf, type Grace, type HeldEndpoint, type ListState, timeFailure } from './list-state.ts'
 import type { ListTerms } from './list-terms.ts'
-import { familyOf, hasMissed, type ListedEndpoint, remainsOf, SOURCE_LIMITS, withoutStandby } from './source-list.ts'
+import {
+  familyIndexOf,
+  hasMissed,
+  type ListedEndpoint,
+  remainsOf,
+  SOURCE_LIMITS,
+  withoutStandby,
+} from './source-list.ts'
 
 /*
  * A healthy endpoint that its source drops stays for a grace period, unless it is removed by name or with `force`. `graceOf`
@@ -22,10 +29,10 @@ interface Shrinkage {
 }
 
 /** The grace period that a dropped endpoint gets; undefined if it goes at once. */
-function graceOf(one: Present, isHealthy: boolean, { isSudden, hasRecovered }: Shrinkage): Grace | undefined {
+function graceOf(endpoint: Present, isHealthy: boolean, { isSudden, hasRecovered }: Shrinkage): Grace | undefined {
   // A held endpoint loses the report of its source, so one that is not ready would come up.
-  if (one.ready === false) return undefined
-  if ('hold' in one) return isSudden || (one.hold === 'sudden' && !hasRecovered) ? 'sudden' : 'replaced'
+  if (endpoint.ready === false) return undefined
+  if ('hold' in endpoint) return isSudden || (endpoint.hold === 'sudden' && !hasRecovered) ? 'sudden' : 'replaced'
   if (!isHealthy) return undefined
   return isSudden ? 'sudden' : 'replaced'
 }
@@ -34,7 +41,7 @@ function measureShrinkage(present: readonly Present[], next: readonly ListedEndp
   // Standby endpoints must not hide the loss of the others.
   const halves = (before: readonly Present[]): boolean =>
     next.length < before.length / 2 || withoutStandby(next).length < withoutStandby(before).length / 2
-  return { isSudden: halves(present.filter((one) => !('hold' in one))), hasRecovered: !halves(present) }
+  return { isSudden: halves(present.filter((endpoint) => !('hold' in endpoint))), hasRecovered: !halves(present) }
 }
 
 /** The endpoints that a source lists for one service, and the state of the list that they replace. */
@@ -67,17 +74,17 @@ export function markHeld(
   const measured = measureShrinkage(present.flat(), withoutStandby(replacements.flatMap(({ endpoints }) => endpoints)))
   const shrinkage = isWhole && dropsOneHost(replacements, health) ? { ...measured, isSudden: false } : measured
   return replacements.map(({ before, endpoints, isBridged = false }, i) => {
-    const families = new Set(endpoints.map(({ address }) => familyOf(address)))
+    const families = new Set(endpoints.map(({ address }) => familyIndexOf(address)))
     const wanted = new Set(endpoints.map(({ address }) => address))
-    const held = present[i]!.flatMap((one): ListedEndpoint[] => {
-      const { address } = one
+    const held = present[i]!.flatMap((endpoint): ListedEndpoint[] => {
+      const { address } = endpoint
       if (wanted.has(address)) return []
       const isHealthy = health.isHealthy(before!.list, address)
-      const isLast = isBridged && !families.has(familyOf(address))
-      if (!isLast && graceOf(one, isHealthy, shrinkage) !== 'sudden') return []
-      if ('hold' in one) return [{ ...remainsOf(one), heldUntil: one.until + offsetMs }]
+      const isLast = isBridged && !families.has(familyIndexOf(address))
+      if (!isLast && graceOf(endpoint, isHealthy, shrinkage) !== 'sudden') return []
+      if ('hold' in endpoint) return [{ ...remainsOf(endpoint), heldUntil: endpoint.until + offsetMs }]
       const forMs = Math.max(isHealthy ? graceMs : 0, isLast ? BRIDGE_MS : 0)
-      return forMs > 0 ? [{ ...one, heldUntil: wallMs + forMs }] : []
+      return forMs > 0 ? [{ ...endpoint, heldUntil: wallMs + forMs }] : []
     })
     return [...endpoints, ...held.slice(0, SOURCE_LIMITS.endpoints)]
   })
@@ -99,23 +106,23 @@ export function holdDropped(
   health: HealthView,
 ): readonly HeldEndpoint[] {
   const present = new Map<string, Present>(
-    before && [...before.listed, ...answeredOf(before)].map((one) => [one.address, one]),
+    before && [...before.listed, ...answeredHeldOf(before)].map((endpoint) => [endpoint.address, endpoint]),
   )
   const held = new Map<string, HeldEndpoint>()
-  const keep = (one: ListedEndpoint, hold: Grace, forMs: number): void => {
-    const { address, standby } = one
+  const keep = (kept: ListedEndpoint, hold: Grace, forMs: number): void => {
+    const { address, standby } = kept
     const known = present.get(address)
     const earlier = known && 'hold' in known ? known : undefined
     // A broken source repeats itself, which must not extend the grace period.
     const until = Math.min(health.now + forMs, earlier?.until ?? Number.POSITIVE_INFINITY)
-    const endpoint = { ...remainsOf(one), ...(standby && { standby }) }
+    const endpoint = { ...remainsOf(kept), ...(standby && { standby }) }
     if (until > health.now) held.set(address, { ...endpoint, hold, until, failedAt: earlier?.failedAt })
   }
-  for (const one of list.endpoints) {
-    const known = present.get(one.address)
+  for (const endpoint of list.endpoints) {
+    const known = present.get(endpoint.address)
     // An endpoint that this server has already released does not come back.
     const canStay = known === undefined ? before === undefined : known.ready !== false
-    if (one.heldUntil !== undefined && canStay) keep(one, 'sudden', holdMs(one.heldUntil))
+    if (endpoint.heldUntil !== undefined && canStay) keep(endpoint, 'sudden', holdMs(endpoint.heldUntil))
   }
   if (before === undefined || isForced) return [...held.values()]
 
@@ -129,24 +136,24 @@ export function holdDropped(
   const measured = measureShrinkage([...present.values()], listed)
   // The writer of a whole site has measured all its lists together. That stands unless it did not know the last version.
   const shrinkage = list.isWhole && !hasMissed(list, before.list) ? { ...measured, isSudden: false } : measured
-  for (const one of dropped) {
-    const grace = graceOf(one, health.isHealthy(list, one.address), shrinkage)
-    if (grace !== undefined) keep(one, grace, graceMs)
+  for (const endpoint of dropped) {
+    const grace = graceOf(endpoint, health.isHealthy(list, endpoint.address), shrinkage)
+    if (grace !== undefined) keep(endpoint, grace, graceMs)
   }
   return [...held.values()].slice(0, SOURCE_LIMITS.endpoints)
 }
 
 /** The next state of an endpoint in its grace period: the same object if nothing changes, and undefined if it goes. */
-export function stepGrace(one: HeldEndpoint, state: ListState, health: HealthView): HeldEndpoint | undefined {
-  if (!health.hasVerdicts) return one
-  if (one.hold === 'replaced' && !lacksReplacement(one, state, health)) return undefined
-  return timeFailure(one, health.isDown(state.list, one.address), health.now)
+export function stepGrace(endpoint: HeldEndpoint, state: ListState, health: HealthView): HeldEndpoint | undefined {
+  if (!health.hasVerdicts) return endpoint
+  if (endpoint.hold === 'replaced' && !lacksReplacement(endpoint, state, health)) return undefined
+  return timeFailure(endpoint, health.isDown(state.list, endpoint.address), health.now)
 }
 
-function lacksReplacement(one: HeldEndpoint, { list, listed }: ListState, health: HealthView): boolean {
-  if (!health.hasChecks(list, one.address))
-    return listed.length === 0 && health.isHost(list) && health.isNeeded(list, one.address)
+function lacksReplacement(endpoint: HeldEndpoint, { list, listed }: ListState, health: HealthView): boolean {
+  if (!health.hasChecks(list, endpoint.address))
+    return listed.length === 0 && health.isHost(list) && health.isNeeded(list, endpoint.address)
   // A list that has become empty awaits no new endpoint, so its clients go to other pools if they can.
-  const isAwaited = listed.length > 0 && !health.isReplaced(list, one)
-  return isAwaited || health.isNeeded(list, one.address)
+  const isAwaited = listed.length > 0 && !health.isReplaced(list, endpoint)
+  return isAwaited || health.isNeeded(list, endpoint.address)
 }

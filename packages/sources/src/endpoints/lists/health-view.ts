@@ -14,7 +14,7 @@ import {
   Verdict,
 } from '@windrose/steering'
 import { formatEndpointId, isFullDrain, parsePoolId } from '@windrose/text'
-import { familyOf, type ListedEndpoint, listedIn, listKey, type SourceList } from './source-list.ts'
+import { familyIndexOf, type ListedEndpoint, listedIn, listKey, type SourceList } from './source-list.ts'
 
 /** The time and the verdicts of this server, as the rules for leases and grace periods need them. */
 export interface HealthView {
@@ -34,11 +34,11 @@ export interface HealthView {
    * Whether listed endpoints of the same pool and family can take the place of `endpoint`. One of them must be up, or `min_healthy` while
    * others await their first verdict. One that is on standby, or drained, replaces only an endpoint that is so too.
    */
-  readonly isReplaced: (list: SourceList, one: ListedEndpoint) => boolean
+  readonly isReplaced: (list: SourceList, endpoint: ListedEndpoint) => boolean
 }
 
 /** The verdicts of a server. A registry has none before the server has started. */
-export type Verdicts = Pick<Fleet, 'endpointIndex' | 'prober' | 'overrides' | 'clock'>
+export type ServerVerdicts = Pick<Fleet, 'endpointIndex' | 'prober' | 'overrides' | 'clock'>
 
 /** Whether the list with this key still wants an address. The health table follows the lists only a moment later. */
 type IsListed = (key: string, address: string) => boolean
@@ -51,14 +51,15 @@ export function blindView(now: number): HealthView {
 
 /** What a server sees at this moment. It remembers its results, so make a new one after each change of what is listed. */
 export function viewHealth(
-  { endpointIndex, prober, overrides, clock }: Verdicts,
+  { endpointIndex, prober, overrides, clock }: ServerVerdicts,
   isListed: IsListed,
   now: number,
 ): HealthView {
   const { configuration, table } = endpointIndex
   const poolsOf = (service: string) => indexServices(configuration.services).get(service)?.pools ?? []
   const byAddress = remember(
-    (service: string) => new Map(poolsOf(service).flatMap(({ endpoints }) => endpoints.map((one) => [one.label, one]))),
+    (service: string) =>
+      new Map(poolsOf(service).flatMap(({ endpoints }) => endpoints.map((endpoint) => [endpoint.label, endpoint]))),
   )
   const find = (list: SourceList, address: string): Endpoint | undefined => byAddress(list.service).get(address)
   const cellOf = (endpoint: Endpoint | undefined): EndpointHealth =>
@@ -77,16 +78,19 @@ export function viewHealth(
 
   const counted = new Map<string, Successors>()
   const successorsOf = (list: SourceList, address: string): Successors => {
-    const family = FAMILIES[familyOf(address)]
+    const family = FAMILIES[familyIndexOf(address)]
     const mayBeDrained = isDrained(list, address)
     const key = `${list.service}/${list.site} ${family} ${mayBeDrained}`
     return counted.getOrInsertComputed(key, () => {
-      const { endpoints = [], minHealthy = 1 } = poolsOf(list.service).find((one) => one.siteName === list.site) ?? {}
+      const { endpoints = [], minHealthy = 1 } = poolsOf(list.service).find((pool) => pool.siteName === list.site) ?? {}
       const usable = endpoints.filter(
-        (one) => isCandidate(one, family) && !isHeld(one) && (mayBeDrained || !isDrainedCell(cellOf(one))),
+        (endpoint) =>
+          isCandidate(endpoint, family) && !isHeld(endpoint) && (mayBeDrained || !isDrainedCell(cellOf(endpoint))),
       )
       const count = (verdict: Verdict, isStandby: boolean): number =>
-        usable.filter((one) => presentResult(cellOf(one)) === verdict && (one.standby === true) === isStandby).length
+        usable.filter(
+          (endpoint) => presentResult(cellOf(endpoint)) === verdict && (endpoint.standby === true) === isStandby,
+        ).length
       return {
         up: count(Verdict.up, false),
         standbyUp: count(Verdict.up, true),
@@ -108,7 +112,12 @@ export function viewHealth(
     },
     isNeeded: (list, address) => {
       const { service, site } = list
-      return needs.needs({ service, site, family: FAMILIES[familyOf(address)], isDrained: isDrained(list, address) })
+      return needs.needs({
+        service,
+        site,
+        family: FAMILIES[familyIndexOf(address)],
+        isDrained: isDrained(list, address),
+      })
     },
     isReplaced: (list, { address, standby }) => {
       const { up, standbyUp, unknown, minHealthy } = successorsOf(list, address)

@@ -1,5 +1,5 @@
 import fc from 'fast-check'
-import { formatSavedAt, formatState, readJournal } from './journal-lines.ts'
+import { formatJournalLine, formatSavedAt, readJournal } from './journal-lines.ts'
 import { SourceRegistry } from './source-registry.ts'
 import { SteadyClock } from './steady-clock.ts'
 
@@ -29,7 +29,7 @@ function leftAfter(text, wallMs) {
 function journalAt(savedAt) {
   const registry = open(EPOCH)
   registry.merge([LIST], 'taken')
-  return formatState(registry.stateOf(KEY), 0) + formatSavedAt(open(savedAt), true)
+  return formatJournalLine(registry.stateOf(KEY), 0) + formatSavedAt(open(savedAt), true)
 }
 
 test.each([
@@ -57,7 +57,7 @@ test('held endpoints are read and written in a form that does not change', () =>
   const registry = open(EPOCH)
   readJournal(`${JSON.stringify(line)}\n${formatSavedAt(registry, true)}`, registry)
   expect(registry.stateOf(KEY).held.map(({ hold }) => hold)).toEqual(['sudden', 'replaced', 'reserve', 'lastResort'])
-  expect(JSON.parse(formatState(registry.stateOf(KEY), 0))).toEqual(line)
+  expect(JSON.parse(formatJournalLine(registry.stateOf(KEY), 0))).toEqual(line)
 })
 
 test('a line with any wrong field is skipped or well-formed, and the others count', async () => {

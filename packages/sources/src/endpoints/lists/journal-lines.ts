@@ -31,24 +31,24 @@ interface SavedHeld extends Omit<HeldEndpoint, 'hold'> {
 }
 
 /** The line of one list. `offsetMs` is that of the SteadyClock. */
-export function formatState(state: ListState, offsetMs: number): string {
+export function formatJournalLine(state: ListState, offsetMs: number): string {
   const { list, seenAt, listed, lease, held } = shift(state, offsetMs)
   const isComplete = listed.length === initialState(list, 0).listed.length
   const own: SavedState = {
     seenAt,
     endsAt: 'endsAt' in lease ? lease.endsAt : undefined,
     listed: isComplete ? undefined : listed.map(({ address }) => address),
-    held: held.length > 0 ? held.map(printHeld) : undefined,
+    held: held.length > 0 ? held.map(serializeHeld) : undefined,
   }
   return `${JSON.stringify({ ...list, own })}\n`
 }
 
-function printHeld({ hold, ...one }: HeldEndpoint): SavedHeld {
-  return { ...one, why: isGrace(hold) ? hold : 'lapsed', isNeeded: hold === 'lastResort' || undefined }
+function serializeHeld({ hold, ...endpoint }: HeldEndpoint): SavedHeld {
+  return { ...endpoint, why: isGrace(hold) ? hold : 'lapsed', isNeeded: hold === 'lastResort' || undefined }
 }
 
-function readHeld({ why, isNeeded, ...one }: SavedHeld): HeldEndpoint {
-  return { ...one, hold: why !== 'lapsed' ? why : isNeeded ? 'lastResort' : 'reserve' }
+function readHeld({ why, isNeeded, ...endpoint }: SavedHeld): HeldEndpoint {
+  return { ...endpoint, hold: why !== 'lapsed' ? why : isNeeded ? 'lastResort' : 'reserve' }
 }
 
 function readState(list: SourceList, { seenAt, endsAt, listed: addresses, held = [] }: SavedState): ListState {
@@ -111,7 +111,11 @@ function shift(state: ListState, ms: number): ListState {
     ...state,
     seenAt: seenAt + ms,
     lease: 'endsAt' in lease ? { ...lease, endsAt: lease.endsAt + ms } : lease,
-    held: held.map((one) => ({ ...one, until: one.until + ms, failedAt: one.failedAt && one.failedAt + ms })),
+    held: held.map((endpoint) => ({
+      ...endpoint,
+      until: endpoint.until + ms,
+      failedAt: endpoint.failedAt && endpoint.failedAt + ms,
+    })),
   }
 }
 

@@ -20,7 +20,7 @@ export function reserveHealthy({ list, listed }: ListState, endedAt: number, hea
   const until = endedAt + LAST_RESORT_MS
   return listed
     .filter(({ address }) => health.hasChecks(list, address) && health.isHealthy(list, address))
-    .map((one) => ({ ...remainsOf(one), hold: 'reserve', until }))
+    .map((endpoint) => ({ ...remainsOf(endpoint), hold: 'reserve', until }))
 }
 
 /** The reserve of a list that had lapsed before this server first saw it. Only the time of day can tell how long ago. */
@@ -31,17 +31,21 @@ export function inheritReserve(
 ): readonly HeldEndpoint[] {
   const until = now + LAST_RESORT_MS - Math.max(0, wallMs - expiresAt)
   const addresses = new Set(lastResort)
-  return endpoints.flatMap(({ heldUntil: _, ...one }) =>
-    addresses.has(one.address) ? { ...one, hold: 'reserve', until } : [],
+  return endpoints.flatMap(({ heldUntil: _, ...endpoint }) =>
+    addresses.has(endpoint.address) ? { ...endpoint, hold: 'reserve', until } : [],
   )
 }
 
 /** The next state of an endpoint of a lapsed list: the same object if nothing changes, and undefined if it goes. */
-export function stepLastResort(one: HeldEndpoint, { list }: ListState, health: HealthView): HeldEndpoint | undefined {
-  if (!health.hasVerdicts) return one
-  const hold = health.isNeeded(list, one.address) ? 'lastResort' : 'reserve'
-  const isFailing = hold === 'lastResort' && !health.isHealthy(list, one.address)
-  return timeFailure(hold === one.hold ? one : { ...one, hold }, isFailing, health.now)
+export function stepLastResort(
+  endpoint: HeldEndpoint,
+  { list }: ListState,
+  health: HealthView,
+): HeldEndpoint | undefined {
+  if (!health.hasVerdicts) return endpoint
+  const hold = health.isNeeded(list, endpoint.address) ? 'lastResort' : 'reserve'
+  const isFailing = hold === 'lastResort' && !health.isHealthy(list, endpoint.address)
+  return timeFailure(hold === endpoint.hold ? endpoint : { ...endpoint, hold }, isFailing, health.now)
 }
 
 /**
@@ -53,7 +57,7 @@ export function findExcessLapsed(states: readonly ListState[]): Iterable<ListSta
     lease.phase === 'lapsed' ? held.length > 0 : lease.phase !== 'none' && listed.length === 0,
   )
   const sizeOf = ({ list }: ListState): number => list.endpoints.length
-  if (lapsed.reduce((sum, one) => sum + sizeOf(one), 0) <= SOURCE_LIMITS.lapsedEndpoints) return []
+  if (lapsed.reduce((sum, state) => sum + sizeOf(state), 0) <= SOURCE_LIMITS.lapsedEndpoints) return []
   return findOverflow(
     lapsed.sort((a, b) => b.seenAt - a.seenAt),
     SOURCE_LIMITS.lapsedEndpoints,

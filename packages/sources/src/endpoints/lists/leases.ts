@@ -1,7 +1,7 @@
 import { FAILING_MS } from '@windrose/snapshot'
 import type { HealthView } from './health-view.ts'
 import { LAST_RESORT_MS, reserveHealthy } from './last-resort.ts'
-import { answeredOf, type ListState } from './list-state.ts'
+import { answeredHeldOf, type ListState } from './list-state.ts'
 import { type SourceList, timeAfter } from './source-list.ts'
 
 /*
@@ -75,7 +75,7 @@ function toLapsed(state: ListState, health: HealthView): ListState {
     seenAt: state.seenAt,
     lease: { phase: 'lapsed' },
     listed: [],
-    held: [...reserve, ...answeredOf(state)],
+    held: [...reserve, ...answeredHeldOf(state)],
   }
 }
 

@@ -10,14 +10,14 @@ export interface SeenList {
 
 /** What counts of a list on this server. Each server works that out by its own clock and its own verdicts. */
 export interface ListState extends SeenList {
-  readonly lease: Lease
+  readonly lease: LeaseState
   /** The endpoints that count because the source wants them. */
   readonly listed: readonly ListedEndpoint[]
   readonly held: readonly HeldEndpoint[]
 }
 
 /** The phase of a list's lease. `leases.ts` has the transitions. `endsAt` includes extensions. */
-export type Lease =
+export type LeaseState =
   | { readonly phase: 'none' }
   | { readonly phase: 'running'; readonly endsAt: number }
   /** `downSince` has the listed endpoints that are down, by address. */
@@ -59,14 +59,14 @@ export function isGrace(hold: HeldEndpoint['hold']): hold is Grace {
 }
 
 /** Starts or stops the timer of a held endpoint's failure. Returns the same object if nothing changes, and undefined if it goes. */
-export function timeFailure(one: HeldEndpoint, isFailing: boolean, now: number): HeldEndpoint | undefined {
-  const failedAt = isFailing ? (one.failedAt ?? now) : undefined
+export function timeFailure(endpoint: HeldEndpoint, isFailing: boolean, now: number): HeldEndpoint | undefined {
+  const failedAt = isFailing ? (endpoint.failedAt ?? now) : undefined
   if (failedAt !== undefined && now - failedAt >= FAILING_MS) return undefined
-  return failedAt === one.failedAt ? one : { ...one, failedAt }
+  return failedAt === endpoint.failedAt ? endpoint : { ...endpoint, failedAt }
 }
 
 /** The held endpoints that are answered. */
-export function answeredOf({ held }: Pick<ListState, 'held'>): readonly HeldEndpoint[] {
+export function answeredHeldOf({ held }: Pick<ListState, 'held'>): readonly HeldEndpoint[] {
   return held.filter(({ hold }) => hold !== 'reserve')
 }
 
@@ -94,7 +94,7 @@ export function staleAtOf({ list, seenAt }: SeenList): number | undefined {
 export const NO_SENIORITY: number = Number.MAX_SAFE_INTEGER
 
 /** The endpoints to serve; `known` itself if nothing has changed. An added one counts as new if it was listed after `newFrom`. */
-export function endpointsOf(
+export function servedEndpointsOf(
   state: ListState,
   known: readonly AddedEndpoint[],
   newFrom: number,
@@ -102,23 +102,25 @@ export function endpointsOf(
   const { list, listed } = state
   const { service, site, source } = list
   const team = teamOfAuthor(list.author)
-  const before = new Map(known.map((one) => [one.address, one]))
+  const before = new Map(known.map((endpoint) => [endpoint.address, endpoint]))
   const times = new Map(list.endpoints.map(({ address }, i) => [address, list.since?.[i] ?? 0]))
-  const endpoints = [...listed, ...answeredOf(state)].map((one): AddedEndpoint => {
-    const { address, weight = 1, isUnapproved } = one
+  const endpoints = [...listed, ...answeredHeldOf(state)].map((endpoint): AddedEndpoint => {
+    const { address, weight = 1, isUnapproved } = endpoint
     // An application that is still starting has not failed, and no client has left it. So it is on standby, and not down.
-    const ready = list.isStarting ? undefined : one.ready
+    const ready = list.isStarting ? undefined : endpoint.ready
     // A dropped machine that is down was probably shut down on purpose. On standby it does not count against `panic`.
-    const isShutDown = 'hold' in one && isGrace(one.hold) && one.failedAt !== undefined
-    const standby = isShutDown || one.standby || list.isStarting
+    const isShutDown = 'hold' in endpoint && isGrace(endpoint.hold) && endpoint.failedAt !== undefined
+    const standby = isShutDown || endpoint.standby || list.isStarting
     const same = before.get(address)
     const since =
-      standby || ('hold' in one && one.hold !== 'sudden') ? NO_SENIORITY : (times.get(address) ?? same?.since ?? 0)
-    const ttl = 'hold' in one ? undefined : one.ttl
+      standby || ('hold' in endpoint && endpoint.hold !== 'sudden')
+        ? NO_SENIORITY
+        : (times.get(address) ?? same?.since ?? 0)
+    const ttl = 'hold' in endpoint ? undefined : endpoint.ttl
     const isAlike = same?.weight === weight && same.ttl === ttl && same.standby === standby && same.ready === ready
-    const names = 'hold' in one ? undefined : one.names
+    const names = 'hold' in endpoint ? undefined : endpoint.names
     // The check of a held endpoint goes on asking for the same name.
-    const routedHost = 'hold' in one ? same?.routedHost : one.routedHost
+    const routedHost = 'hold' in endpoint ? same?.routedHost : endpoint.routedHost
     const hasSameNames = same?.names?.join(' ') === names?.join(' ') && same?.routedHost === routedHost
     const hasSameRights = same?.team === team && same?.isUnapproved === isUnapproved
     if (isAlike && hasSameRights && same.since === since && hasSameNames) return same
@@ -141,7 +143,7 @@ export function endpointsOf(
       ...(isNew && { isNew }),
     }
   })
-  return known.length === endpoints.length && endpoints.every((one) => before.get(one.address) === one)
+  return known.length === endpoints.length && endpoints.every((endpoint) => before.get(endpoint.address) === endpoint)
     ? known
     : endpoints
 }

@@ -10,7 +10,7 @@ test('a stored list whose writer marked no lapses gets only what is left of its 
     at: 1000,
     expiresAt: 61_000,
   }
-  const leaseAt = (one, wallMs) => readTerms(upgradeSourceList(one), undefined, wallMs).leaseMs
+  const leaseAt = (saved, wallMs) => readTerms(upgradeSourceList(saved), undefined, wallMs).leaseMs
   expect([leaseAt(list, 31_000), leaseAt(list, 71_000)]).toEqual([30_000, -10_000])
   expect(leaseAt({ ...list, writtenAt: 1000 }, 71_000)).toBe(60_000)
 })

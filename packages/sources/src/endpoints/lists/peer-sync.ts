@@ -59,6 +59,6 @@ export function hasCurrentParts({ incarnation, versions, parts }: PeerEntry): bo
 }
 
 /** The id of a server, `VANTAGE/NAME`, as lists name it. */
-export function idOf({ vantage, name }: Pick<Peer, 'vantage' | 'name'>): string {
+export function serverIdOf({ vantage, name }: Pick<Peer, 'vantage' | 'name'>): string {
   return `${vantage}/${name}`
 }

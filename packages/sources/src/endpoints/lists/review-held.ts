@@ -5,10 +5,10 @@ import { isGrace, type ListState } from './list-state.ts'
 
 /** Moves each held endpoint of a list to its next state. Returns the same object if nothing changes. */
 export function reviewHeld(state: ListState, health: HealthView): ListState {
-  const held = state.held.flatMap((one) => {
-    if (one.until <= health.now) return []
-    return (isGrace(one.hold) ? stepGrace(one, state, health) : stepLastResort(one, state, health)) ?? []
+  const held = state.held.flatMap((endpoint) => {
+    if (endpoint.until <= health.now) return []
+    return (isGrace(endpoint.hold) ? stepGrace(endpoint, state, health) : stepLastResort(endpoint, state, health)) ?? []
   })
-  const isSame = held.length === state.held.length && held.every((one, i) => one === state.held[i])
+  const isSame = held.length === state.held.length && held.every((endpoint, i) => endpoint === state.held[i])
   return isSame ? state : { ...state, held }
 }

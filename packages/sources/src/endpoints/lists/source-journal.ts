@@ -1,12 +1,12 @@
 import { join } from 'node:path'
 import type { AddedEndpoint } from '@windrose/snapshot'
-import { type DamageReporter, type Draft, type Log, type Machine, Value } from '@windrose/system'
-import { formatSavedAt, formatState, readJournal } from './journal-lines.ts'
+import { type DamageReporter, type FileDraft, type Log, type Machine, Value } from '@windrose/system'
+import { formatJournalLine, formatSavedAt, readJournal } from './journal-lines.ts'
 import type { ListState } from './list-state.ts'
 import { listKey } from './source-list.ts'
 import { SourceRegistry } from './source-registry.ts'
 import { SteadyClock } from './steady-clock.ts'
-import type { Marks } from './tombstone-watermarks.ts'
+import type { Watermarks } from './tombstone-watermarks.ts'
 
 /** The endpoints of sources that a server has left in its state directory, or has there now. Writes nothing. */
 export function readSavedEndpoints(host: Machine, stateDir: string, log: Log): readonly AddedEndpoint[] {
@@ -33,7 +33,7 @@ export class SourceJournal {
   /** The file is rewritten when this many more octets have been appended. Undefined until this process has written it. */
   #room: number | undefined
   /** What the file was written with. */
-  #written: { readonly marks: Marks; readonly offsetMs: number } | undefined
+  #written: { readonly marks: Watermarks; readonly offsetMs: number } | undefined
   #savedAt = Number.NEGATIVE_INFINITY
   /** The write that has not begun yet. */
   #next: Write | undefined
@@ -151,7 +151,7 @@ export class SourceJournal {
   async #rewrite(): Promise<void> {
     const registry = this.#registry
     let octets = 0
-    const write = async (draft: Draft): Promise<void> => {
+    const write = async (draft: FileDraft): Promise<void> => {
       const { offsetMs } = registry.clock
       this.#written = { marks: registry.watermarks.marks, offsetMs }
       this.#savedAt = registry.clock.now()
@@ -185,7 +185,7 @@ interface Write {
 function* formatPieces(states: readonly ListState[], offsetMs: number, head = ''): Generator<string> {
   let piece = head
   for (const state of states) {
-    piece += formatState(state, offsetMs)
+    piece += formatJournalLine(state, offsetMs)
     if (piece.length < PIECE_OCTETS) continue
     yield piece
     piece = ''

@@ -53,11 +53,11 @@ export interface SourceList {
   /** The `at` of the last version that removed endpoints by name or with `force`. */
   readonly forcedAt?: number
   /** Only if it is changed address by address. */
-  readonly edits?: Edits
+  readonly edits?: AddressEdits
 }
 
 /** When each address of a list was last added or removed, as the `at` of that version. */
-export interface Edits {
+export interface AddressEdits {
   /** By address. Those that the list does not have were removed by name. */
   readonly at: Readonly<Record<string, number>>
   /** All other addresses count as removed at this time: those of IPv4, and those of IPv6. */
@@ -100,7 +100,7 @@ export interface ListedEndpoint {
 export const SOURCE_LIMITS = {
   /** Endpoints of one list. Held ones come on top. */
   endpoints: 1000,
-  /** These four are shared among callers: see `Usage`. They count only lists with endpoints. */
+  /** These four are shared among callers: see `SharedUsage`. They count only lists with endpoints. */
   allEndpoints: 50_000,
   poolEndpoints: 10_000,
   sources: 20_000,
@@ -146,18 +146,18 @@ export function timeAfter({ writtenAt }: SourceList, time: number): number {
 }
 
 /** The address family as an index: 0 for IPv4, and 1 for IPv6. */
-export function familyOf(address: string): 0 | 1 {
+export function familyIndexOf(address: string): 0 | 1 {
   return address.includes(':') ? 1 : 0
 }
 
 /** The size of a list on disk and in the stores. */
-export function octetsOf(list: SourceList): number {
+export function listOctets(list: SourceList): number {
   return Buffer.byteLength(JSON.stringify(list)) + 1
 }
 
 /** Whether a list is a later version than another. The name of the server breaks a tie. */
-export function isLaterList(one: SourceList, other: SourceList): boolean {
-  return one.at === other.at ? one.server > other.server : one.at > other.at
+export function isLaterList(a: SourceList, b: SourceList): boolean {
+  return a.at === b.at ? a.server > b.server : a.at > b.at
 }
 
 /** A day in milliseconds. */

@@ -35,16 +35,16 @@ const shown = ({ current }: SourceRegistry) => current.map(({ source, address })
 
 test('registries that get the same lists in any order are equal', async () => {
   const version = fc.record({ source: fc.constantFrom('a', 'b'), at: fc.nat(3), server: fc.constantFrom('x/1', 'y/1') })
-  const versions = fc.uniqueArray(version, { selector: (one) => JSON.stringify(one) })
+  const versions = fc.uniqueArray(version, { selector: (drawn) => JSON.stringify(drawn) })
   await fc.assert(
     fc.property(versions, (made) => {
       const lists = made.map(({ source, at, server }, i) => listOf(source, at, i % 3 === 0 ? [] : [i], { server }))
-      const one = open()
+      const first = open()
       const other = open()
-      one.merge(lists, 'received')
+      first.merge(lists, 'received')
       for (const list of lists.toReversed()) other.merge([list, list], 'received')
-      expect(shown(one)).toEqual(shown(other))
-      expect(one.endpointCount).toBe(one.current.length)
+      expect(shown(first)).toEqual(shown(other))
+      expect(first.endpointCount).toBe(first.current.length)
     }),
     { numRuns: 200 },
   )

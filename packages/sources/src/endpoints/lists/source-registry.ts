@@ -1,10 +1,17 @@
 import { fieldsOf } from '@windrose/fleet'
 import type { AddedEndpoint } from '@windrose/snapshot'
 import type { Source } from '@windrose/system'
-import { blindView, type HealthView, type Verdicts, viewHealth } from './health-view.ts'
+import { blindView, type HealthView, type ServerVerdicts, viewHealth } from './health-view.ts'
 import { findExcessLapsed } from './last-resort.ts'
 import { stepLease } from './leases.ts'
-import { endpointsOf, hasEndpoints, type ListState, NO_SENIORITY, type SeenList, tombstoneState } from './list-state.ts'
+import {
+  hasEndpoints,
+  type ListState,
+  NO_SENIORITY,
+  type SeenList,
+  servedEndpointsOf,
+  tombstoneState,
+} from './list-state.ts'
 import { mayBeNews, receiveList } from './receive-list.ts'
 import { reviewHeld } from './review-held.ts'
 import { ReviewPlan } from './review-plan.ts'
@@ -12,7 +19,7 @@ import { isSiteReport, reportKey } from './site-report.ts'
 import { isLaterList, isSourceList, type ListedEndpoint, listedIn, listKey, type SourceList } from './source-list.ts'
 import { SourceUsage } from './source-usage.ts'
 import type { SteadyClock } from './steady-clock.ts'
-import { covers, type Marks, TombstoneWatermarks } from './tombstone-watermarks.ts'
+import { coversVersion, TombstoneWatermarks, type Watermarks } from './tombstone-watermarks.ts'
 import { Tombstones } from './tombstones.ts'
 
 /** What has happened to one list. */
@@ -32,7 +39,7 @@ export interface ListChange {
 /** What a registry needs of a running server. */
 export interface RegistryServer {
   readonly id: string
-  readonly verdicts: Verdicts
+  readonly verdicts: ServerVerdicts
   readonly graceMs: () => number
   /** Whether it has read the lists that its fleet had before its start. */
   readonly hasCaughtUp?: () => boolean
@@ -159,7 +166,7 @@ export class SourceRegistry implements Source<readonly AddedEndpoint[]> {
   }
 
   /** Takes the lists that are well-formed and later than the known ones. `marks` are the watermarks of the server that has sent them. */
-  merge(lists: readonly unknown[], cause: 'taken' | 'received', marks: Marks = {}): readonly ListChange[] {
+  merge(lists: readonly unknown[], cause: 'taken' | 'received', marks: Watermarks = {}): readonly ListChange[] {
     const batch: Batch = new Map()
     const health = this.viewHealth(batch)
     const { id = '', graceMs } = this.server ?? {}
@@ -167,7 +174,7 @@ export class SourceRegistry implements Source<readonly AddedEndpoint[]> {
     for (const sent of lists) {
       // Most lists are known already, and a lookup is cheaper than validation.
       const unchecked = fieldsOf(sent) as unknown as SourceList
-      const key = keyOf(unchecked)
+      const key = uncheckedListKey(unchecked)
       const before = batch.get(key) ?? this.stateOf(key)
       if ((before !== undefined && !mayBeNews(unchecked, before.list)) || !isSourceList(sent)) continue
       if (before === undefined && this.#wasRemoved(sent, marks)) continue
@@ -238,9 +245,9 @@ export class SourceRegistry implements Source<readonly AddedEndpoint[]> {
   }
 
   /** Drops the lists that another server has known, by its `marks`, and no longer has among all its `lists`. */
-  catchUp(marks: Marks, lists: readonly unknown[]): void {
-    const kept = new Set(lists.map((list) => keyOf(fieldsOf(list))))
-    const removed = this.lists.filter((list) => covers(marks, list) && !kept.has(listKey(list)))
+  catchUp(marks: Watermarks, lists: readonly unknown[]): void {
+    const kept = new Set(lists.map((list) => uncheckedListKey(fieldsOf(list))))
+    const removed = this.lists.filter((list) => coversVersion(marks, list) && !kept.has(listKey(list)))
     const changes = removed.flatMap((list) => {
       const change = this.#put(tombstoneState({ list, seenAt: 0 }), 'expired')
       this.#tombstones.delete(listKey(list))
@@ -258,9 +265,9 @@ export class SourceRegistry implements Source<readonly AddedEndpoint[]> {
    * Whether the watermarks show that an unknown list was removed. If a sender with the same watermarks still has a list without a
    * lease, this server has lost it to a damaged disk, and takes it again.
    */
-  #wasRemoved(list: SourceList, marks: Marks): boolean {
+  #wasRemoved(list: SourceList, marks: Watermarks): boolean {
     const isLasting = list.expiresAt === undefined && listedIn(list).length > 0
-    return covers(this.watermarks.marks, list) && !(isLasting && !this.watermarks.isAhead(marks))
+    return coversVersion(this.watermarks.marks, list) && !(isLasting && !this.watermarks.isAhead(marks))
   }
 
   /** What this server sees, with the states of `batch` in place of the present ones. */
@@ -270,7 +277,9 @@ export class SourceRegistry implements Source<readonly AddedEndpoint[]> {
     const isListed = (key: string, address: string): boolean => {
       const state = batch.get(key) ?? this.#entries.get(key)?.state
       if (state === undefined || state.listed.length <= 1) return state?.listed[0]?.address === address
-      return listed.getOrInsertComputed(key, () => new Set(state.listed.map((one) => one.address))).has(address)
+      return listed
+        .getOrInsertComputed(key, () => new Set(state.listed.map((endpoint) => endpoint.address)))
+        .has(address)
     }
     return viewHealth(this.server.verdicts, isListed, this.clock.now())
   }
@@ -295,7 +304,7 @@ export class SourceRegistry implements Source<readonly AddedEndpoint[]> {
     const replaced = this.get(key)
     const before = known?.endpoints ?? NONE
     const isLive = cause === 'taken' || (cause === 'received' && this.server?.hasCaughtUp?.() === true)
-    const after = endpointsOf(state, before, isLive ? this.clock.wallMs() - NEW_MS : Number.POSITIVE_INFINITY)
+    const after = servedEndpointsOf(state, before, isLive ? this.clock.wallMs() - NEW_MS : Number.POSITIVE_INFINITY)
     if (before.length > 0) this.usage.remove(replaced!, before.length)
     if (after.length > 0) this.usage.add(list, after.length)
     // An overdue lease without endpoints must still be marked when it ends.
@@ -328,7 +337,7 @@ const NEW_MS = 60_000
 const NONE: readonly AddedEndpoint[] = []
 
 /** `listKey` for a list that is not validated yet. */
-function keyOf({ service, site, source }: { service?: unknown; site?: unknown; source?: unknown }): string {
+function uncheckedListKey({ service, site, source }: { service?: unknown; site?: unknown; source?: unknown }): string {
   return typeof service === 'string' && typeof site === 'string' && typeof source === 'string'
     ? listKey({ service, site, source })
     : ''

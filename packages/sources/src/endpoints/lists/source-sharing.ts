@@ -1,10 +1,10 @@
-import { type Fleet, Levels } from '@windrose/fleet'
+import { type Fleet, LeveledMap } from '@windrose/fleet'
 import { SILENCE_MS } from '@windrose/system'
 import { leaseOf } from './leases.ts'
-import { hasCurrentParts, idOf, LIST_PARTS } from './peer-sync.ts'
+import { hasCurrentParts, LIST_PARTS, serverIdOf } from './peer-sync.ts'
 import { DAY_MS, listKey, type SourceList } from './source-list.ts'
 import type { SourceRegistry } from './source-registry.ts'
-import { covers, type Marks, readMarks } from './tombstone-watermarks.ts'
+import { coversVersion, readWatermarks, type Watermarks } from './tombstone-watermarks.ts'
 
 /**
  * Exchanges the lists of sources with other servers. Call it before the first beat.
@@ -19,8 +19,10 @@ export function shareSources(
   self: string,
 ): void {
   const { parts } = fleet
-  const levels: Levels<SourceList> = new Levels((level, lists, isUrgent) => shared[level]!.publish(lists, isUrgent))
-  const watermarks = parts.share('horizon', { read: readMarks })
+  const levels: LeveledMap<SourceList> = new LeveledMap((level, lists, isUrgent) =>
+    shared[level]!.publish(lists, isUrgent),
+  )
+  const watermarks = parts.share('horizon', { read: readWatermarks })
   const shared = LIST_PARTS.map((name) =>
     parts.share(name, {
       read: (body): readonly unknown[] => (Array.isArray(body) ? body : []),
@@ -34,7 +36,7 @@ export function shareSources(
   )
   /** The keys of the lists that only their writer shares, by writer. */
   const left = new Map<string, Set<string>>()
-  let published: Marks | undefined
+  let published: Watermarks | undefined
 
   function share(list: SourceList, replaced: SourceList | undefined): void {
     const key = listKey(list)
@@ -71,12 +73,14 @@ export function shareSources(
   })
 
   parts.beforeBeat(() => {
-    const living = new Set(fleet.peers.flatMap((peer) => (peer.kind === 'server' && peer.isAlive ? idOf(peer) : [])))
+    const living = new Set(
+      fleet.peers.flatMap((peer) => (peer.kind === 'server' && peer.isAlive ? serverIdOf(peer) : [])),
+    )
     const { marks } = registry.watermarks
     for (const [server, keys] of left) {
       if (!living.has(server) && fleet.clock.now() > SILENCE_MS) passOn(keys, () => true)
       // Other servers treat a list as removed if this server's marks cover it and its parts lack it.
-      else if (marks !== published) passOn(keys, (list) => covers(marks, list))
+      else if (marks !== published) passOn(keys, (list) => coversVersion(marks, list))
       if (keys.size === 0) left.delete(server)
     }
     levels.flush(false)
@@ -91,8 +95,15 @@ function isLeftToServer(list: SourceList, replaced: SourceList | undefined): boo
 }
 
 function isRenewal(list: SourceList, replaced: SourceList | undefined): boolean {
-  const contentOf = (one: SourceList): string =>
-    JSON.stringify([one.endpoints, one.standby, one.since, leaseOf(one), one.hasLapsed, one.edits])
+  const contentOf = (sourceList: SourceList): string =>
+    JSON.stringify([
+      sourceList.endpoints,
+      sourceList.standby,
+      sourceList.since,
+      leaseOf(sourceList),
+      sourceList.hasLapsed,
+      sourceList.edits,
+    ])
   return replaced !== undefined && contentOf(replaced) === contentOf(list)
 }
 

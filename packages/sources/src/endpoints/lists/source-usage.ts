@@ -1,9 +1,9 @@
-import { Usage } from '@windrose/system'
-import { octetsOf, SOURCE_LIMITS, type SourceList } from './source-list.ts'
+import { SharedUsage } from '@windrose/system'
+import { listOctets, SOURCE_LIMITS, type SourceList } from './source-list.ts'
 
 /** What the lists of each author take of the limits that all callers share. Only lists with endpoints count. */
 export class SourceUsage {
-  readonly #usage = new Usage()
+  readonly #usage = new SharedUsage()
 
   /** `count` is the number of endpoints that the list has now. */
   add(list: SourceList, count: number): void {
@@ -39,7 +39,7 @@ export class SourceUsage {
     const { author } = list
     usage.add(ENDPOINTS, author, sign * count)
     usage.add(poolOf(list), author, sign * count)
-    usage.add(OCTETS, author, sign * octetsOf(list))
+    usage.add(OCTETS, author, sign * listOctets(list))
     const listsBefore = usage.of(source, author)
     usage.add(source, author, sign)
     if (listsBefore === 0 || listsBefore + sign === 0) usage.add(SOURCES, author, sign)

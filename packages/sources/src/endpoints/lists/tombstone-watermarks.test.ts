@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { SourceRegistry } from './source-registry.ts'
 import { SteadyClock } from './steady-clock.ts'
-import { readMarks } from './tombstone-watermarks.ts'
+import { readWatermarks } from './tombstone-watermarks.ts'
 
 const DAY = 86_400_000
 const open = (...lists) => {
@@ -35,24 +35,24 @@ test('a backup from before a forgotten removal brings nothing back, and a new se
   expect(fleet.lists).toEqual([backup[0]])
   const restored = open(...backup)
   const added = open()
-  for (const [one, other] of [
+  for (const [first, other] of [
     [fleet, restored],
     [added, restored],
     [restored, fleet],
     [added, fleet],
   ])
-    hear(one, other)
+    hear(first, other)
   expect([fleet, restored, added].map(sourcesOf)).toEqual([['old'], ['old'], ['old']])
 })
 
 test('a server that has forgotten a removal covers no list of a server that it has not heard since', () => {
   const shared = listOf('shared', 1)
-  const one = open(shared, listOf('own', 2))
+  const first = open(shared, listOf('own', 2))
   const other = open(shared, listOf('gone', 3, { endpoints: [], server: 'b/b' }))
   other.forgetOld(32 * DAY)
-  hear(one, other)
-  hear(other, one)
-  expect([one, other].map(sourcesOf)).toEqual([
+  hear(first, other)
+  hear(other, first)
+  expect([first, other].map(sourcesOf)).toEqual([
     ['own', 'shared'],
     ['own', 'shared'],
   ])
@@ -70,7 +70,9 @@ test('leases are forgotten after two days, and that covers no other list', () =>
 })
 
 test('marks of any form are read as numbers', async () => {
-  await fc.assert(fc.property(fc.jsonValue(), (body) => Object.values(readMarks(body)).every(Number.isSafeInteger)))
+  await fc.assert(
+    fc.property(fc.jsonValue(), (body) => Object.values(readWatermarks(body)).every(Number.isSafeInteger)),
+  )
 })
 
 test('a backup that has marks of its own brings nothing back either, and equal marks repair a damaged disk', () => {
@@ -88,5 +90,5 @@ test('a backup that has marks of its own brings nothing back either, and equal m
 })
 
 test('a mark that would leave no time for new lists is skipped', () => {
-  expect(readMarks({ 'list a/a': 9e15, 'list b/b': 5 })).toEqual({ 'list b/b': 5 })
+  expect(readWatermarks({ 'list a/a': 9e15, 'list b/b': 5 })).toEqual({ 'list b/b': 5 })
 })

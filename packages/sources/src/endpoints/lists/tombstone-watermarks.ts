@@ -2,7 +2,7 @@ import { fieldsOf } from '@windrose/fleet'
 import type { SourceList } from './source-list.ts'
 
 /** The latest known `at` of each server, by `KIND SERVER`: see `TombstoneWatermarks`. */
-export type Marks = Readonly<Record<string, number>>
+export type Watermarks = Readonly<Record<string, number>>
 
 /**
  * Stands in for expired tombstones. It has a mark for each server that has written lists: all lists of that server up to that `at`
@@ -12,12 +12,12 @@ export type Marks = Readonly<Record<string, number>>
  * only the others have. Leases are forgotten sooner than other lists, and have marks of their own.
  */
 export class TombstoneWatermarks {
-  #marks: Marks = {}
+  #marks: Watermarks = {}
   /** The latest `at` that was seen of each server. */
   readonly #latest = new Map<string, number>()
 
   /** A new object after each change, so callers can compare by identity. */
-  get marks(): Marks {
+  get marks(): Watermarks {
     return this.#marks
   }
 
@@ -26,15 +26,15 @@ export class TombstoneWatermarks {
     return Object.values(this.#marks).reduce((max, at) => Math.max(max, at), 0)
   }
 
-  get saved(): { readonly marks: Marks; readonly latest: Marks } {
+  get saved(): { readonly marks: Watermarks; readonly latest: Watermarks } {
     return { marks: this.#marks, latest: Object.fromEntries(this.#latest) }
   }
 
   /** Takes what `saved` gave, and returns its marks. */
-  restore(saved: unknown): Marks {
+  restore(saved: unknown): Watermarks {
     const { marks, latest } = fieldsOf(saved)
-    for (const [server, at] of Object.entries(readMarks(latest))) this.note({ server, at })
-    return readMarks(marks)
+    for (const [server, at] of Object.entries(readWatermarks(latest))) this.note({ server, at })
+    return readWatermarks(marks)
   }
 
   note({ server, at }: Pick<SourceList, 'server' | 'at'>): void {
@@ -55,36 +55,36 @@ export class TombstoneWatermarks {
     this.adopt(Object.fromEntries(marks))
   }
 
-  isBehind(other: Marks): boolean {
+  isBehind(other: Watermarks): boolean {
     return exceeds(other, this.#marks)
   }
 
-  isAhead(other: Marks): boolean {
+  isAhead(other: Watermarks): boolean {
     return exceeds(this.#marks, other)
   }
 
   /** Takes the higher marks of another server. First take all its lists, and drop the other lists that its marks cover. */
-  adopt(other: Marks): void {
+  adopt(other: Watermarks): void {
     if (!this.isBehind(other)) return
     const higher = Object.entries(other).filter(([key, at]) => at > (this.#marks[key] ?? 0))
     const all = Object.entries({ ...this.#marks, ...Object.fromEntries(higher) })
     this.#marks = Object.fromEntries(
-      all.sort(([a, one], [b, next]) => next - one || (a < b ? -1 : 1)).slice(0, MARKS_MAX),
+      all.sort(([a, aMark], [b, bMark]) => bMark - aMark || (a < b ? -1 : 1)).slice(0, MARKS_MAX),
     )
   }
 }
 
-function exceeds(marks: Marks, other: Marks): boolean {
+function exceeds(marks: Watermarks, other: Watermarks): boolean {
   return Object.entries(marks).some(([key, at]) => at > (other[key] ?? 0))
 }
 
 /** Whether the owner of the marks has known this version. */
-export function covers(marks: Marks, { server, at, expiresAt, isLeasedOnly }: SourceList): boolean {
+export function coversVersion(marks: Watermarks, { server, at, expiresAt, isLeasedOnly }: SourceList): boolean {
   return at <= (marks[`${expiresAt !== undefined || isLeasedOnly ? 'lease' : 'list'} ${server}`] ?? -1)
 }
 
 /** Reads what another server or the disk has. */
-export function readMarks(body: unknown): Marks {
+export function readWatermarks(body: unknown): Watermarks {
   const good = Object.entries(fieldsOf(body)).filter(
     (entry): entry is [string, number] => Number.isSafeInteger(entry[1]) && (entry[1] as number) < MARK_MAX,
   )

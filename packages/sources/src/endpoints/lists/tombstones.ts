@@ -1,6 +1,6 @@
 import { findOverflow } from '@windrose/system'
 import type { SeenList } from './list-state.ts'
-import { DAY_MS, octetsOf, SOURCE_LIMITS, type SourceList } from './source-list.ts'
+import { DAY_MS, listOctets, SOURCE_LIMITS, type SourceList } from './source-list.ts'
 
 /** The lists without endpoints, by key. Such a tombstone stops a server that was away from bringing back an older version. */
 export class Tombstones {
@@ -21,7 +21,7 @@ export class Tombstones {
 
   set(key: string, { list, seenAt }: SeenList): void {
     this.delete(key)
-    const octets = octetsOf(list)
+    const octets = listOctets(list)
     this.#entries.set(key, { list, seenAt, octets })
     this.#octets += octets
     this.#dueAt = Math.min(this.#dueAt, forgottenAt(list))
@@ -53,7 +53,7 @@ export class Tombstones {
     const { tombstoneOctets } = SOURCE_LIMITS
     if (this.#octets <= tombstoneOctets) return []
     const newestFirst = [...this.#entries].sort(
-      ([one, a], [other, b]) => b.list.at - a.list.at || (one < other ? -1 : 1),
+      ([aKey, a], [bKey, b]) => b.list.at - a.list.at || (aKey < bKey ? -1 : 1),
     )
     // Forgetting rewrites the journal and the shared parts, so it frees a tenth more than it must.
     const overflow = findOverflow(

@@ -47,13 +47,14 @@ async function pass(seconds) {
 const hostOf = (name) => `${name}.apps.gslb.example.com`
 const told = () => sent.map(({ kind, severity, status }) => `${kind} ${severity} ${status}`)
 const problems = () => server.fleet.problems.all.map(({ kind }) => kind)
-const fail = (name, result, addresses = [FRA, IAD]) => addresses.map((one) => results.set(`${name} ${one}`, result))
+const fail = (name, result, addresses = [FRA, IAD]) =>
+  addresses.map((address) => results.set(`${name} ${address}`, result))
 
 /** As the controller of a cluster does. A plain name is ready. */
 async function publish(site, ...hosts) {
   const address = site === 'fra' ? FRA : IAD
-  const lists = hosts.map((one) => {
-    const { name = one, ready, lacksAddress } = one
+  const lists = hosts.map((host) => {
+    const { name = host, ready, lacksAddress } = host
     return {
       host: hostOf(name),
       ...(lacksAddress ? { endpoints: [], lacksAddress } : { endpoints: [{ address, ready }] }),
@@ -73,7 +74,7 @@ async function publishBoth(...hosts) {
 
 function answered(name) {
   const { configuration, table } = server.fleet.endpointIndex
-  const service = configuration.services.find((one) => one.name === hostOf(name))
+  const service = configuration.services.find((candidate) => candidate.name === hostOf(name))
   const decision = service && decide(service, 'ipv4', UNPLACED, table.health)
   return decision?.variants.flatMap(({ endpoints }) => endpoints.map(({ label }) => label))
 }
@@ -320,7 +321,7 @@ test.each(['[app]', '[]'])(
     await publishBoth('a', 'b', 'shop')
     await pass(30)
     await publishBoth('a', 'b', { name: 'shop', lacksAddress: true })
-    const pages = () => told().filter((one) => one.includes(' page '))
+    const pages = () => told().filter((message) => message.includes(' page '))
     await pass(GRACE_S / 2 - 10)
     expect([answered('shop').length, pages()]).toEqual([1, []])
     await pass(GRACE_S / 2)

@@ -19,7 +19,7 @@ afterEach(async () => {
 })
 
 function list(endpoints, service = 'plain', source = 'asg') {
-  const lists = new Map([[service, endpoints.map((one) => (one.address ? one : { address: one }))]])
+  const lists = new Map([[service, endpoints.map((endpoint) => (endpoint.address ? endpoint : { address: endpoint }))]])
   return server.sources.replace({ source, site: 'fra', lists, author: 'deploy', isForced: true })
 }
 const get = async (path) => (await api.get(`/api/v1/${path}`)).json()

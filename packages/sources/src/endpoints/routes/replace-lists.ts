@@ -6,9 +6,9 @@ import type { Endpoint, Pool } from '@windrose/steering'
 import { isOwnList } from '../list-owners.ts'
 import { listKey, SOURCE_LIMITS, type SourceList } from '../lists/source-list.ts'
 import type { GivenEndpoint } from '../read-endpoints.ts'
-import type { Listing, WithSources } from '../source-writer.ts'
+import type { SourceListing, WithSources } from '../source-writer.ts'
 
-interface PoolListing extends Omit<Listing, 'lists'> {
+interface PoolListing extends Omit<SourceListing, 'lists'> {
   readonly service: string
   readonly endpoints: readonly GivenEndpoint[]
 }
@@ -22,7 +22,7 @@ export async function replacePool(
 ): Promise<ListingBody> {
   const { site, source } = listing
   const key = listKey({ service, site, source })
-  const before = addressesOf(server, key)
+  const before = addressesInList(server, key)
   const listed = endpoints.map(({ address }) => address)
   const { configuration } = server.served.current.compiled
   // A token must not remove what it could not have added.
@@ -32,7 +32,7 @@ export async function replacePool(
   })
   const body = await replaceLists(server, caller, { ...listing, lists: new Map([[service, endpoints]]) })
   const list = server.sources.registry.get(key)
-  const kept = addressesOf(server, key)
+  const kept = addressesInList(server, key)
   const gone = unwanted === undefined ? before.filter((address) => !kept.includes(address)) : [unwanted]
   const holders = holdersOf(server, { service, site }, gone)
   return {
@@ -71,7 +71,7 @@ export function isUnapproved(caller: Grant | undefined): boolean {
 export async function replaceLists(
   server: WithSources,
   caller: Grant | undefined,
-  listing: Listing,
+  listing: SourceListing,
 ): Promise<ListingBody> {
   const effect = await server.sources.replace({
     ...listing,
@@ -102,11 +102,11 @@ const STATUSES = { invalid: 400, foreign: 403, secret: 403, no_pool: 404, limit:
 
 /** Endpoints of a request, where a plain address stands for weight 1. */
 export function givenEndpoints(sent: readonly (string | GivenEndpoint)[]): readonly GivenEndpoint[] {
-  return sent.map((one) => (typeof one === 'string' ? { address: one } : one))
+  return sent.map((endpoint) => (typeof endpoint === 'string' ? { address: endpoint } : endpoint))
 }
 
 /** The addresses that a list has on this server, be it only as a last resort. */
-export function addressesOf({ sources }: WithSources, key: string): readonly string[] {
+export function addressesInList({ sources }: WithSources, key: string): readonly string[] {
   const { listed = [], held = [] } = sources.registry.stateOf(key) ?? {}
   return [...listed, ...held].map(({ address }) => address)
 }

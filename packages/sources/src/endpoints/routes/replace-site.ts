@@ -12,7 +12,14 @@ import { findUnconnectable, type GivenEndpoint } from '../read-endpoints.ts'
 import { formatSource } from '../source-failures.ts'
 import type { WithSources } from '../source-writer.ts'
 import { serviceOfHost } from '../template-hosts.ts'
-import { addressesOf, givenEndpoints, isOperator, isUnapproved, replaceLists, touchedByList } from './replace-lists.ts'
+import {
+  addressesInList,
+  givenEndpoints,
+  isOperator,
+  isUnapproved,
+  replaceLists,
+  touchedByList,
+} from './replace-lists.ts'
 
 type SiteRequest = ParsedInput<'PUT /api/v1/sites/{site}/sources/{source}'>
 type Entry = SiteRequest['lists'][number]
@@ -49,7 +56,7 @@ export async function replaceSite(
       return findSecretLeak(configured, { service, source, address, isUnapproved: true })
     }
     const { endpoints, refused } = sortOutAddresses(
-      (one) => excessOf([one]) ?? findUnconnectable(one) ?? leakOf(one),
+      (address) => excessOf([address]) ?? findUnconnectable(address) ?? leakOf(address),
       own,
     )
     const excess = excessOf(endpoints.map(({ address }) => address))
@@ -126,7 +133,7 @@ function sortOutAddresses(
 }
 
 /** Removes all endpoints of a source at a site, at once. Sources of other owners with the same name stay. */
-export async function retireSource(
+export async function retireSiteSource(
   server: WithSources,
   caller: Grant | undefined,
   asked: Pick<SiteRequest, 'site' | 'source' | 'author'>,
@@ -174,7 +181,10 @@ function admitSource(server: WithSources, caller: Grant | undefined, from: SiteS
 function findBeyondToken(server: WithSources, caller: Grant | undefined, from: SiteSource): string | undefined {
   const { configuration } = server.served.current.compiled
   return listsAtSite(server.sources.registry, from)
-    .own.map((list) => ({ ...touchedByList(server, caller, list, []), addresses: addressesOf(server, listKey(list)) }))
+    .own.map((list) => ({
+      ...touchedByList(server, caller, list, []),
+      addresses: addressesInList(server, listKey(list)),
+    }))
     .map((touched) => findExcess(configuration, caller, touched))
     .find((excess) => excess !== undefined)
 }

@@ -1,16 +1,16 @@
 import type { SourceListBody, SourcesBody } from '@windrose/api'
-import { ApiError, authorOf, explainError, findExcess, formatTime, refuseExcess, urlOf } from '@windrose/core'
+import { ApiError, authorOf, explainApiError, findExcess, formatTime, refuseExcess, toFastifyUrl } from '@windrose/core'
 import { formatAddress, readAddress } from '@windrose/ip'
 import { findOpenPool } from '@windrose/snapshot'
 import { printableText } from '@windrose/text'
 import type { FastifyError, FastifyRequest } from 'fastify'
 import { isOwnList } from '../list-owners.ts'
-import { answeredOf, type ListState } from '../lists/list-state.ts'
+import { answeredHeldOf, type ListState } from '../lists/list-state.ts'
 import { latestReport, reportKey, reportService } from '../lists/site-report.ts'
 import { type ListedEndpoint, listKey } from '../lists/source-list.ts'
 import type { WithSources } from '../source-writer.ts'
 import { explainWeight, givenEndpoints, isOperator, replacePool } from './replace-lists.ts'
-import { replaceSite, retireSource } from './replace-site.ts'
+import { replaceSite, retireSiteSource } from './replace-site.ts'
 
 const POOL = '/api/v1/services/{service}/pools/{site}'
 const LIST = `${POOL}/sources/{source}` as const
@@ -20,7 +20,7 @@ const SITE = '/api/v1/sites/{site}/sources/{source}'
 /** The routes by which callers list endpoints. */
 export function addSourceRoutes(server: WithSources): void {
   const { routes } = server
-  const urls = new Set([LIST, ENDPOINT, SITE].map(urlOf))
+  const urls = new Set([LIST, ENDPOINT, SITE].map(toFastifyUrl))
   routes.addHttp((http) => {
     http.addHook('onRequest', async (request) => {
       if (urls.has(request.routeOptions.url ?? '')) assumeJson(request)
@@ -61,7 +61,7 @@ export function addSourceRoutes(server: WithSources): void {
 
   routes.add(`DELETE ${SITE}`, async (asked, { caller }) => {
     refuseReserved(caller, asked.source)
-    return retireSource(server, caller, asked)
+    return retireSiteSource(server, caller, asked)
   })
 }
 
@@ -93,7 +93,7 @@ function noteGarbage(server: WithSources, request: FastifyRequest, error: Fastif
   const { sources, served } = server
   const { method, routeOptions, params, caller } = request
   if (method !== 'PUT' || caller === undefined || !routeOptions.url?.endsWith('/sources/*')) return
-  const { status, detail } = explainError(error, request)
+  const { status, detail } = explainApiError(error, request)
   const { service, site, '*': source } = params as { service?: string; site: string; '*': string }
   if (![400, 413, 415, 429].includes(status) || !/^[\w.-]{1,63}$/.test(source)) return
   const author = authorOf(caller, undefined)
@@ -172,10 +172,10 @@ function timesOf(
 /** With the end that the list names, so that all servers show the same, unless this server's is really another. */
 function heldOf(state: ListState, offsetMs: number): readonly ListedEndpoint[] {
   const named = new Map(state.list.endpoints.map(({ address, heldUntil }) => [address, heldUntil]))
-  return answeredOf(state).map((one) => {
-    const own = one.until + offsetMs
-    const written = named.get(one.address) ?? 0
-    return { ...one, heldUntil: Math.abs(own - written) < SKEW_MS ? written : own }
+  return answeredHeldOf(state).map((endpoint) => {
+    const own = endpoint.until + offsetMs
+    const written = named.get(endpoint.address) ?? 0
+    return { ...endpoint, heldUntil: Math.abs(own - written) < SKEW_MS ? written : own }
   })
 }
 

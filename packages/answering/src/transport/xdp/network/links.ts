@@ -1,4 +1,4 @@
-import { type Netlink, type NetlinkObject, numberIn, readAttributes, textIn } from './netlink.ts'
+import { attributeNumber, attributeText, type Netlink, type NetlinkObject, readAttributes } from './netlink.ts'
 
 /** A network interface, as far as it shows how interfaces are stacked. */
 export interface Link {
@@ -33,24 +33,24 @@ export function listLinks(netlink: Netlink): Link[] {
 /** Reads a struct ifinfomsg and its attributes. */
 export function readLink({ header, attributes }: NetlinkObject): Link {
   const info = readAttributes(attributes.get(Attribute.info))
-  const kind = textIn(info.get(Info.kind))
+  const kind = attributeText(info.get(Info.kind))
   // The link of a veth is its peer, and that of a tunnel carries other frames.
   const hasParent = CHILD_KINDS.includes(kind) && !attributes.has(Attribute.linkNamespace)
   return {
     index: header.readUInt32LE(4),
-    name: textIn(attributes.get(Attribute.name)),
+    name: attributeText(attributes.get(Attribute.name)),
     kind,
     mac: attributes.get(Attribute.address),
     isUp: (header.readUInt32LE(8) & IFF_LOWER_UP) !== 0,
-    master: numberIn(attributes.get(Attribute.master)),
-    parent: hasParent ? numberIn(attributes.get(Attribute.link)) : 0,
+    master: attributeNumber(attributes.get(Attribute.master)),
+    parent: hasParent ? attributeNumber(attributes.get(Attribute.link)) : 0,
     vlan: vlanOf(kind, info.get(Info.data)),
   }
 }
 
 function vlanOf(kind: string, data: Buffer | undefined): Link['vlan'] {
-  if (kind === 'vlan') return numberIn(readAttributes(data).get(IFLA_VLAN_ID))
-  const isFiltering = kind === 'bridge' && numberIn(readAttributes(data).get(IFLA_BR_VLAN_FILTERING)) !== 0
+  if (kind === 'vlan') return attributeNumber(readAttributes(data).get(IFLA_VLAN_ID))
+  const isFiltering = kind === 'bridge' && attributeNumber(readAttributes(data).get(IFLA_BR_VLAN_FILTERING)) !== 0
   return isFiltering || kind === 'openvswitch' ? 'any' : undefined
 }
 
@@ -78,7 +78,8 @@ function addTag(tags: StackedLink['tags'], vlan: Link['vlan']): StackedLink['tag
  */
 export function whyNoCard(link: Link, links: readonly Link[]): string | undefined {
   const below = (upper: Link): Link[] => links.filter((lower) => isOn(upper, lower))
-  const cardsOf = (one: Link): string[] => (below(one).length === 0 ? [one.name] : below(one).flatMap(cardsOf))
+  const cardsOf = (upperLink: Link): string[] =>
+    below(upperLink).length === 0 ? [upperLink.name] : below(upperLink).flatMap(cardsOf)
   if (below(link).length > 0) {
     return `it is stacked on other interfaces; name ${cardsOf(link).join(', ')} in server.xdp instead, and restart`
   }

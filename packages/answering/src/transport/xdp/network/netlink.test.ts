@@ -1,11 +1,11 @@
 import assert from 'node:assert'
 import fc from 'fast-check'
 import { readLink } from './links.ts'
-import { composeMessage, type Netlink, readReply } from './netlink.ts'
+import { composeNetlinkMessage, type Netlink, readReply } from './netlink.ts'
 import { listNeighbours, listRoutingPrefixes, readNextHops } from './routes.ts'
 
 const octets = (minLength: number, maxLength: number) =>
-  fc.uint8Array({ minLength, maxLength }).map((one) => Buffer.from(one))
+  fc.uint8Array({ minLength, maxLength }).map((bytes) => Buffer.from(bytes))
 const anyObject = fc.record({
   header: octets(16, 16),
   attributes: fc.array(fc.tuple(fc.nat(40), octets(0, 30))).map((entries) => new Map(entries)),
@@ -13,14 +13,14 @@ const anyObject = fc.record({
 const word = (number: number): Buffer => Buffer.from(Int32Array.of(number).buffer)
 const text = (value: string): Buffer => Buffer.from(`${value}\0`)
 const end = (type: number, code: number): Buffer =>
-  composeMessage(type, 0, { header: word(code), attributes: new Map() })
+  composeNetlinkMessage(type, 0, { header: word(code), attributes: new Map() })
 const nested = (...entries: [number, Buffer][]): Buffer =>
-  composeMessage(0, 0, { header: Buffer.alloc(0), attributes: new Map(entries) }).subarray(16)
+  composeNetlinkMessage(0, 0, { header: Buffer.alloc(0), attributes: new Map(entries) }).subarray(16)
 
 test('messages are read as they were composed, up to the end of the reply or its error', async () => {
   await fc.assert(
     fc.property(fc.array(anyObject), fc.nat(200), (objects, errno) => {
-      const messages = objects.map((object) => composeMessage(16, 0, object))
+      const messages = objects.map((object) => composeNetlinkMessage(16, 0, object))
       const read = (...last: Buffer[]) => readReply(Buffer.concat([...messages, ...last]), 16)
       expect(read()).toEqual({ objects })
       expect(read(end(3, 0))).toEqual({ objects, errno: 0 })
@@ -35,7 +35,7 @@ test('a damaged datagram is read without an exception, as links and as routes', 
   await fc.assert(
     fc.property(fc.array(anyObject, { minLength: 1 }), damage, (objects, changes) => {
       for (const { header } of objects) header[7] = 1
-      const datagram = Buffer.concat(objects.map((object) => composeMessage(16, 0, object)))
+      const datagram = Buffer.concat(objects.map((object) => composeNetlinkMessage(16, 0, object)))
       for (const [at, octet] of changes) datagram[at % datagram.length] = octet
       for (const object of readReply(datagram, 16).objects) {
         assert(Number.isInteger(readLink(object).master))
@@ -52,7 +52,7 @@ test('a damaged datagram is read without an exception, as neighbours and as pref
   await fc.assert(
     fc.property(fc.array(entry, { minLength: 1 }), damage, (entries, changes) => {
       const messages = entries.map(([family, header, first, second]) =>
-        composeMessage(16, 0, {
+        composeNetlinkMessage(16, 0, {
           header: header.fill(family, 0, 1),
           attributes: new Map([
             [1, first],
@@ -71,7 +71,7 @@ test('a damaged datagram is read without an exception, as neighbours and as pref
       assert(neighbours.every(({ link, mac }) => Number.isInteger(link) && mac.length === 6))
       assert([...destinations, ...sources].every(({ length }) => Number.isInteger(length)))
       if (changes.length > 0) return
-      assert.equal(neighbours.length, entries.filter((one) => one[3].length === 6).length)
+      assert.equal(neighbours.length, entries.filter((entry) => entry[3].length === 6).length)
       // Once as rules, and once as routes.
       assert.equal(destinations.length, 2 * entries.length)
     }),

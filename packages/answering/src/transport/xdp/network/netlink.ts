@@ -31,11 +31,11 @@ export interface Netlink {
 export function withNetlink<T>(libc: Libc, work: (netlink: Netlink) => T): T {
   const fd = openSocket(libc, 0)
   const exchange = (request: NetlinkRequest, flags: number, object: NetlinkObject, limit: number): NetlinkObject[] => {
-    writeSync(fd, composeMessage(request.type, flags, object))
+    writeSync(fd, composeNetlinkMessage(request.type, flags, object))
     const objects: NetlinkObject[] = []
     while (objects.length < limit) {
       const reply = readReply(Buffer.from(DATAGRAM.subarray(0, readSync(fd, DATAGRAM))), request.headerOctets)
-      for (const one of reply.objects) objects.push(one)
+      for (const object of reply.objects) objects.push(object)
       if (reply.errno === 0) break
       if (reply.errno !== undefined) throw new SocketError('reading interfaces and routes', reply.errno)
     }
@@ -74,7 +74,7 @@ export class RoutingWatch {
     this.close()
     this.#fd = openSocket(this.#libc, linux.SOCK_NONBLOCK)
     // Sending binds the socket. An unbound one misses the kernel's own changes.
-    writeSync(this.#fd, composeMessage(NLMSG_NOOP, 0, { header: Buffer.alloc(0), attributes: new Map() }))
+    writeSync(this.#fd, composeNetlinkMessage(NLMSG_NOOP, 0, { header: Buffer.alloc(0), attributes: new Map() }))
     for (const value of ROUTING_GROUPS)
       setOption(this.#libc, this.#fd, { level: SOL_NETLINK, name: NETLINK_ADD_MEMBERSHIP, value })
     return true
@@ -93,7 +93,7 @@ function openSocket(libc: Libc, flags: number): number {
 }
 
 /** A request: struct nlmsghdr, the object's header, and its attributes. */
-export function composeMessage(type: number, flags: number, { header, attributes }: NetlinkObject): Buffer {
+export function composeNetlinkMessage(type: number, flags: number, { header, attributes }: NetlinkObject): Buffer {
   const parts = [...attributes].map(([kind, value]) => {
     const part = Buffer.alloc(aligned(ATTRIBUTE_HEAD + value.length))
     part.writeUInt16LE(ATTRIBUTE_HEAD + value.length, 0)
@@ -114,7 +114,7 @@ export function readReply(datagram: Buffer, headerOctets: number): { objects: Ne
   for (const message of splitParts(datagram, MESSAGE_HEAD, 4)) {
     const type = message.readUInt16LE(4)
     const body = message.subarray(MESSAGE_HEAD)
-    if (type === NLMSG_ERROR || type === NLMSG_DONE) return { objects, errno: Math.abs(numberIn(body) | 0) }
+    if (type === NLMSG_ERROR || type === NLMSG_DONE) return { objects, errno: Math.abs(attributeNumber(body) | 0) }
     if (body.length < headerOctets) continue
     objects.push({ header: body.subarray(0, headerOctets), attributes: readAttributes(body.subarray(headerOctets)) })
   }
@@ -143,12 +143,12 @@ export function splitParts(octets: Buffer, headOctets: number, lengthOctets: 2 |
 }
 
 /** A value of up to 32 bits; 0 if there is none. */
-export function numberIn(value: Buffer | undefined): number {
+export function attributeNumber(value: Buffer | undefined): number {
   return value === undefined || value.length === 0 ? 0 : value.readUIntLE(0, Math.min(value.length, 4))
 }
 
 /** A value that ends with a zero; empty if there is none. */
-export function textIn(value: Buffer | undefined): string {
+export function attributeText(value: Buffer | undefined): string {
   return value?.toString('utf8', 0, value.length - 1) ?? ''
 }
 

@@ -3,7 +3,7 @@ import {
   type Address,
   containsAddress,
   formatPrefix,
-  isWildcard,
+  isUnspecifiedAddress,
   type Prefix,
   readAddress,
   readPrefix,
@@ -91,10 +91,10 @@ export class NetworkReader {
     }
     const { addresses, groups, routers } = this.#routing!
     const unconfirmed = new Map(routers)
-    const neighbours = listNeighbours(netlink, NEIGHBOURS_MAX).map((one) => {
-      const key = neighbourKey(one.link, one.address)
-      if (!one.isStale) unconfirmed.delete(key)
-      return routers.has(key) ? { ...one, isStale: false } : one
+    const neighbours = listNeighbours(netlink, NEIGHBOURS_MAX).map((neighbour) => {
+      const key = neighbourKey(neighbour.link, neighbour.address)
+      if (!neighbour.isStale) unconfirmed.delete(key)
+      return routers.has(key) ? { ...neighbour, isStale: false } : neighbour
     })
     return { links, addresses, groups, neighbours, unconfirmedRouters: [...unconfirmed.values()] }
   }
@@ -190,7 +190,9 @@ export function ownAddresses(
 }
 
 function covers({ address, family }: ListenAddress, own: Address): boolean {
-  return isWildcard(address) ? own.length === (family === 4 ? 4 : 16) : Buffer.from(own).equals(readAddress(address)!)
+  return isUnspecifiedAddress(address)
+    ? own.length === (family === 4 ? 4 : 16)
+    : Buffer.from(own).equals(readAddress(address)!)
 }
 
 /**

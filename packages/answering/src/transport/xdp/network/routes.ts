@@ -4,7 +4,14 @@ import type { Address, Prefix } from '@windrose/ip'
 import * as linux from '../../../sockets/linux.ts'
 import { SocketError } from '../../../sockets/udp-socket.ts'
 import { PROTOCOL_UDP } from '../frame.ts'
-import { type Attributes, type Netlink, type NetlinkObject, numberIn, readAttributes, splitParts } from './netlink.ts'
+import {
+  type Attributes,
+  attributeNumber,
+  type Netlink,
+  type NetlinkObject,
+  readAttributes,
+  splitParts,
+} from './netlink.ts'
 
 /** The prefixes by which routes and rules tell packets apart, in all tables. */
 export interface RoutingPrefixes {
@@ -102,9 +109,12 @@ export function readNextHops({ header, attributes }: NetlinkObject): NextHop[] {
     return [{ link, gateway: more.get(Attribute.gateway) ?? more.get(Attribute.via)?.subarray(2) }]
   }
   const several = attributes.get(Attribute.multipath)
-  if (several === undefined) return hop(numberIn(attributes.get(Attribute.link)), header[Header.flags]!, attributes)
+  if (several === undefined)
+    return hop(attributeNumber(attributes.get(Attribute.link)), header[Header.flags]!, attributes)
   // Each is a struct rtnexthop.
-  return splitParts(several, 8, 2).flatMap((one) => hop(one.readUInt32LE(4), one[2]!, readAttributes(one.subarray(8))))
+  return splitParts(several, 8, 2).flatMap((part) =>
+    hop(part.readUInt32LE(4), part[2]!, readAttributes(part.subarray(8))),
+  )
 }
 
 /** Lists about `limit` neighbours at most; with that many, the socket is of no more use. */

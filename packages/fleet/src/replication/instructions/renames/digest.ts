@@ -1,15 +1,15 @@
 import { hash } from 'node:crypto'
 
 /** A set of texts in four characters each: their sorted hashes. With 10,000 texts, it mistakes one in 1,700 others for one of them. */
-export type Digest = string
+export type SetDigest = string
 
 /** The digest of a set of texts. */
-export function digestOf(texts: readonly string[]): Digest {
+export function setDigest(texts: readonly string[]): SetDigest {
   return [...new Set(texts.map(hashOf))].sort().join('')
 }
 
 /** Whether a digest contains a text. */
-export function digestHas(digest: Digest, text: string): boolean {
+export function digestHas(digest: SetDigest, text: string): boolean {
   const wanted = hashOf(text)
   let low = 0
   let high = Math.floor(digest.length / WIDTH)

@@ -1,10 +1,10 @@
 import { isDeepStrictEqual } from 'node:util'
-import { isOfPlatform, movedTo, type Override, ownerOf } from '@windrose/overrides'
+import { isOfPlatform, type Override, overrideOwner, withTarget } from '@windrose/overrides'
 import { type OverrideTarget, parseEndpointId } from '@windrose/text'
 import { isAlertDrain } from '../alert-versions.ts'
 import type { SetView } from '../fleet-set.ts'
+import { type AddressedConfiguration, AddressLayout, renamableNames } from './address-layout.ts'
 import { type Footprint, findTargets, followsRenames, keepFootprint, takeFootprint } from './footprint.ts'
-import { type LaidOut, Layout, namesOf } from './layout.ts'
 import { readTrails, type Trail, writeTrails } from './trail-notes.ts'
 
 /**
@@ -18,32 +18,32 @@ export class FollowedOverrides implements SetView<Override> {
   readonly #shown = new WeakMap<Override, { readonly trail: Trail; readonly all: readonly Override[] }>()
   /** The ids of the trails, the most important first. */
   #ranking: readonly string[] = []
-  #configuration: LaidOut
-  #layout: Layout
+  #configuration: AddressedConfiguration
+  #layout: AddressLayout
   /** The configuration before the last switch, until `update` has followed it. */
-  #before: Layout | undefined
-  #atStop: Layout | undefined
+  #before: AddressLayout | undefined
+  #atStop: AddressLayout | undefined
   /** The addresses of sources that an override waits for. */
   #awaited: ReadonlySet<string> = new Set()
   #isStale = false
   #refreshedAt = Number.NEGATIVE_INFINITY
 
   /** `savedIds` are the endpoints before the start. They stand in for trails that the state file lacks. */
-  constructor(configuration: LaidOut, savedIds: readonly string[] = []) {
+  constructor(configuration: AddressedConfiguration, savedIds: readonly string[] = []) {
     this.#configuration = configuration
-    this.#layout = new Layout(configuration)
-    this.#atStop = new Layout(configuration, savedIds)
+    this.#layout = new AddressLayout(configuration)
+    this.#atStop = new AddressLayout(configuration, savedIds)
   }
 
   /** Switches to another configuration, or to other endpoints in `changed` rows. Returns whether `update` is due at once. */
-  adopt(configuration: LaidOut, changed?: readonly number[]): boolean {
+  adopt(configuration: AddressedConfiguration, changed?: readonly number[]): boolean {
     this.#atStop = undefined
     if (configuration === this.#configuration) return false
     const isAwaited = (row: number): boolean => this.#awaited.has(configuration.endpoints[row]?.endpoint.label ?? '')
     const isDue = changed === undefined || changed.some(isAwaited)
     if (changed === undefined) this.#before = this.#layout
     this.#configuration = configuration
-    this.#layout = new Layout(configuration)
+    this.#layout = new AddressLayout(configuration)
     this.#isStale = !isDue
     if (isDue) this.#settled = new WeakSet()
     return isDue
@@ -99,7 +99,7 @@ export class FollowedOverrides implements SetView<Override> {
     if (trail === undefined) return [made]
     const known = this.#shown.get(made)
     if (known?.trail === trail) return known.all
-    const all = targetsOf(trail).map((target) => movedTo(made, target))
+    const all = targetsOf(trail).map((target) => withTarget(made, target))
     this.#shown.set(made, { trail, all })
     return all
   }
@@ -115,10 +115,11 @@ export class FollowedOverrides implements SetView<Override> {
   #follow(made: Override, own: Trail | undefined, offered: readonly Trail[]): Trail {
     const layout = this.#layout
     const before = this.#before
-    const last = own && before ? { ...own, footprints: own.footprints.map((one) => retake(one, before)) } : own
+    const last =
+      own && before ? { ...own, footprints: own.footprints.map((footprint) => retake(footprint, before)) } : own
     const trails = [...(last ? [last] : []), ...offered].sort((a, b) => b.renames - a.renames)
     if (trails.length === 0) {
-      const isKnown = layout.has(namesOf(made.target))
+      const isKnown = layout.has(renamableNames(made.target))
       trails.push({ renames: 0, footprints: [takeFootprint(made.target, (!isKnown && this.#atStop) || layout)] })
     }
     for (const trail of trails) {
@@ -126,7 +127,9 @@ export class FollowedOverrides implements SetView<Override> {
       if (targets.length === 0) continue
       // Servers with different configurations take each other's trails, and must not count each other up.
       const isRename = (trail === last || this.#atStop !== undefined) && !isDeepStrictEqual(targets, targetsOf(trail))
-      const ofSources = new Map(trail.footprints.flatMap((one) => (one.isOfSource ? [[one.target, one]] : [])))
+      const ofSources = new Map(
+        trail.footprints.flatMap((footprint) => (footprint.isOfSource ? [[footprint.target, footprint]] : [])),
+      )
       const footprints = targets.map((target) =>
         ofSources.has(target) ? retake(ofSources.get(target)!, layout) : takeFootprint(target, layout),
       )
@@ -134,16 +137,16 @@ export class FollowedOverrides implements SetView<Override> {
     }
     const { renames, footprints } =
       trails.find((trail) => trail.footprints.some(({ sample }) => sample.length > 0)) ?? trails[0]!
-    return { renames, footprints: footprints.map((one) => keepFootprint(one, layout)) }
+    return { renames, footprints: footprints.map((footprint) => keepFootprint(footprint, layout)) }
   }
 
   #isPlaced({ footprints }: Trail): boolean {
-    return footprints.some((one) => !one.isLost && one.heirs === undefined)
+    return footprints.some((footprint) => !footprint.isLost && footprint.heirs === undefined)
   }
 }
 
 /** Takes a footprint again in another layout. A target that has no addresses now keeps those that it had last. */
-function retake(footprint: Footprint, layout: Layout): Footprint {
+function retake(footprint: Footprint, layout: AddressLayout): Footprint {
   const fresh = takeFootprint(footprint.target, layout)
   return fresh.sample.length === 0 ? keepFootprint(footprint, layout) : fresh
 }
@@ -153,21 +156,25 @@ function targetsOf({ footprints }: Trail): readonly OverrideTarget[] {
 }
 
 function priorityOf(made: Override): number {
-  if (ownerOf(made) === 'hold') return 0
+  if (overrideOwner(made) === 'hold') return 0
   return isAlertDrain(made) ? 3 : isOfPlatform(made) ? 1 : 2
 }
 
 /** For a prediction: the overrides that a server shows in one configuration, as it will show them after a switch to another. */
-export function followOverrides(shown: readonly Override[], from: LaidOut, to: LaidOut): readonly Override[] {
+export function followOverrides(
+  shown: readonly Override[],
+  from: AddressedConfiguration,
+  to: AddressedConfiguration,
+): readonly Override[] {
   if (from === to) return shown
-  const before = new Layout(from)
-  const after = new Layout(to)
+  const before = new AddressLayout(from)
+  const after = new AddressLayout(to)
   return [...Map.groupBy(shown, ({ id }) => id).values()].flatMap((some) => {
     const made = some[0]!.made ?? some[0]!
     if (!followsRenames(made)) return some
     const footprints = some.map(({ target }) => takeFootprint(target, before))
     const targets = findTargets(made, footprints, after)
-    return targets.length === 0 ? some : targets.map((target) => movedTo(made, target))
+    return targets.length === 0 ? some : targets.map((target) => withTarget(made, target))
   })
 }
 

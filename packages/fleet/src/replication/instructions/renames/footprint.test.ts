@@ -1,7 +1,7 @@
-import { type Override, ownerOf, readOverrideTarget } from '@windrose/overrides'
+import { type Override, overrideOwner, readOverrideTarget } from '@windrose/overrides'
 import { formatOverrideTarget } from '@windrose/text'
+import type { AddressedConfiguration } from './address-layout.ts'
 import { FollowedOverrides, followOverrides } from './followed-overrides.ts'
-import type { LaidOut } from './layout.ts'
 
 /**
  * The addresses by `service/site`. A service that is written `name=steered` has that steered name, and `name@team` that team.
@@ -9,7 +9,7 @@ import type { LaidOut } from './layout.ts'
  */
 type Pools = Record<string, readonly (number | string)[]>
 
-function configure(pools: Pools): LaidOut {
+function configure(pools: Pools): AddressedConfiguration {
   const all = Object.entries(pools).map(([key, addresses]) => {
     const [, name, steered, team, site] = /^([^=@/]+)(?:=([^@/]+))?(?:@([^/]+))?\/(.+)$/.exec(key)!
     return { name, steered, team, site, addresses }
@@ -24,20 +24,20 @@ function configure(pools: Pools): LaidOut {
     })),
     steeredNames: groups.map(([{ steered }]) => steered),
     endpoints: all.flatMap(({ name, site, addresses }) =>
-      addresses.map((one) => ({
-        endpoint: { id: `${name}/${site}/${one}`, label: `${one}`, ...(/^pod/.test(one) && { source: 'k8s' }) },
+      addresses.map((host) => ({
+        endpoint: { id: `${name}/${site}/${host}`, label: `${host}`, ...(/^pod/.test(host) && { source: 'k8s' }) },
       })),
     ),
     teams: ['shop', 'mail'].map((name) => ({
       name,
-      services: all.flatMap((one) => (one.team === name ? one.name : [])),
+      services: all.flatMap((entry) => (entry.team === name ? entry.name : [])),
     })),
     templates: [],
     hosts: [],
   }
 }
 
-function overrideOf(text: string, { sites, services, endpoints }: LaidOut, more = {}): Override {
+function overrideOf(text: string, { sites, services, endpoints }: AddressedConfiguration, more = {}): Override {
   const names = (some) => some.map(({ name }) => name)
   const known = { sites: names(sites), services: names(services), teams: ['shop'], teamOf: () => 'shop' }
   const { target } = readOverrideTarget(text, { ...known, endpoints: endpoints.map(({ endpoint }) => endpoint.id) })
@@ -127,7 +127,8 @@ test('a configuration that is too large to note moves a drain only if its name i
 
 const BIG = { 'web/fra': range(0, 33), 'web/iad': range(100, 40) }
 const TWO = { 'web/fra': [1, 2], 'web/iad': [3, 4] }
-const each = (pool: string, addresses: readonly number[]): string => addresses.map((one) => `${pool}/${one}`).join(' ')
+const each = (pool: string, addresses: readonly number[]): string =>
+  addresses.map((host) => `${pool}/${host}`).join(' ')
 
 test.each([
   ['fra', 'a large site is removed but for one address', BIG, { 'web/eu': [0, ...range(100, 40)] }, 'web/eu/0'],
@@ -234,7 +235,7 @@ test('a hold whose addresses join another pool stays a hold, and names that pool
   const before = configure(TWO)
   const after = configure({ 'web/iad': [1, 3, 4] })
   const shown = followOverrides([overrideOf('web/fra', before, { author: 'windrose' })], before, after)
-  expect(shown.map((one) => [formatAll([one]), ownerOf(one), one.reason.split(': ').at(-1)])).toEqual([
+  expect(shown.map((drain) => [formatAll([drain]), overrideOwner(drain), drain.reason.split(': ').at(-1)])).toEqual([
     ['web/iad/1', 'hold', 'windrose failback web/iad'],
   ])
 })
@@ -300,7 +301,7 @@ test('the drain of a site with 5,000 endpoints is noted in eight octets for each
 })
 
 test('5,000 drains of single endpoints all follow, and leave room in the notes for a hold', () => {
-  const at = (site: string): LaidOut => configure({ [`web/${site}`]: range(0, 5000) })
+  const at = (site: string): AddressedConfiguration => configure({ [`web/${site}`]: range(0, 5000) })
   const hold = overrideOf('web/fra', at('fra'), { author: 'windrose' })
   const drains = range(0, 5000).map((i) => ({
     ...hold,
@@ -312,7 +313,7 @@ test('5,000 drains of single endpoints all follow, and leave room in the notes f
   server.update([...drains, hold], [], [])
   server.adopt(at('muc'))
   server.update([...drains, hold], [], [])
-  expect(drains.every((one) => server.show(one)[0].target.site === 'muc')).toBe(true)
+  expect(drains.every((drain) => server.show(drain)[0].target.site === 'muc')).toBe(true)
   expect(JSON.stringify(server.notes).length).toBeLessThan(300_000)
   expect(Object.keys(server.notes.trails)).toContain(hold.id)
 })

@@ -1,8 +1,8 @@
-import { type Override, ownerOf } from '@windrose/overrides'
+import { type Override, overrideOwner } from '@windrose/overrides'
 import { teamOfAuthor } from '@windrose/system'
 import { formatOverrideTarget, type OverrideTarget, parseEndpointId, serviceOfId } from '@windrose/text'
-import { type Digest, digestHas, digestOf } from './digest.ts'
-import { type Layout, type Member, namesOf, unitOf } from './layout.ts'
+import { type AddressLayout, type PoolMember, renamableNames, unitOf } from './address-layout.ts'
+import { digestHas, type SetDigest, setDigest } from './digest.ts'
 
 /**
  * What a target covered in one configuration. That is enough to find its addresses in any other one, so it does not matter whether a
@@ -13,9 +13,9 @@ export interface Footprint {
   /** The ids of its members, or of `SAMPLE_MAX` from the configuration and as many from sources. */
   readonly sample: readonly string[]
   /** The addresses of all its members, if the sample lacks some. */
-  readonly covered?: Digest | undefined
-  /** `Layout.digest` of the last layout that it was compared with. Without it, every address counts as one that has served. */
-  readonly known?: Digest | undefined
+  readonly covered?: SetDigest | undefined
+  /** `AddressLayout.digest` of the last layout that it was compared with. Without it, every address counts as one that has served. */
+  readonly known?: SetDigest | undefined
   /** The other sites, services or pools that had one of these addresses too, as `service/site` with an empty part for what is no name. */
   readonly others?: readonly string[] | undefined
   /** Whether there were too many `others` to list. */
@@ -26,20 +26,20 @@ export interface Footprint {
   /** Whether a source listed some of the addresses. They may register under the new name later. */
   readonly isOfSource?: boolean | undefined
   /** The sites, services and pools that came with the change that removed its name. Its addresses may register only there. */
-  readonly heirs?: Digest | undefined
+  readonly heirs?: SetDigest | undefined
   /** Whether the addresses have left the configuration. A service that gets them later is another one. */
   readonly isLost?: boolean | undefined
 }
 
 /** Whether an override follows its addresses to new names. A forced "up" stays with its name: where it ends, the checks decide. */
 export function followsRenames({ action, target }: Override): boolean {
-  const { service, site } = namesOf(target)
+  const { service, site } = renamableNames(target)
   return action !== 'up' && (service ?? site) !== undefined
 }
 
 /** Records what a target covers in a layout. */
-export function takeFootprint(target: OverrideTarget, layout: Layout): Footprint {
-  const names = namesOf(target)
+export function takeFootprint(target: OverrideTarget, layout: AddressLayout): Footprint {
+  const names = renamableNames(target)
   const members = layout.within(target)
   const spread = [false, true].flatMap((kind) => sampleOf(members.filter(({ isOfSource }) => isOfSource === kind)))
   const own = unitOf(names, names)
@@ -61,7 +61,7 @@ export function takeFootprint(target: OverrideTarget, layout: Layout): Footprint
   return {
     target,
     sample: sample.map(({ id }) => id),
-    ...(sample.length < members.length && { covered: digestOf(members.map(({ endpoint }) => endpoint)) }),
+    ...(sample.length < members.length && { covered: setDigest(members.map(({ endpoint }) => endpoint)) }),
     ...(layout.digest !== undefined && { known: layout.digest }),
     ...(others.size > 0 && !isCrowded && { others: [...others], othersSteered }),
     ...(isCrowded && exclusive.length === 0 && { isCrowded }),
@@ -70,22 +70,22 @@ export function takeFootprint(target: OverrideTarget, layout: Layout): Footprint
   }
 }
 
-function sampleOf(members: readonly Member[]): readonly Member[] {
+function sampleOf(members: readonly PoolMember[]): readonly PoolMember[] {
   const length = Math.min(members.length, SAMPLE_MAX)
   return Array.from({ length }, (_, i) => members[Math.floor((i * members.length) / length)]!)
 }
 
 /** A footprint whose addresses a layout does not have. The first layout without its name decides where they may still appear. */
-export function keepFootprint(footprint: Footprint, layout: Layout): Footprint {
+export function keepFootprint(footprint: Footprint, layout: AddressLayout): Footprint {
   const { known: _, heirs: __, isLost, ...rest } = footprint
   const kept = { ...rest, ...(layout.digest !== undefined && { known: layout.digest }) }
-  if (footprint.isOfSource && layout.has(namesOf(footprint.target))) return kept
+  if (footprint.isOfSource && layout.has(renamableNames(footprint.target))) return kept
   const heirs = footprint.isOfSource && !isLost ? heirsOf(footprint, layout) : ''
   return heirs === '' ? { ...kept, isLost: true } : { ...kept, heirs }
 }
 
-function heirsOf({ target, heirs, known }: Footprint, layout: Layout): Digest {
-  return heirs ?? (known === undefined || layout.has(namesOf(target)) ? '' : layout.unitsSince(known))
+function heirsOf({ target, heirs, known }: Footprint, layout: AddressLayout): SetDigest {
+  return heirs ?? (known === undefined || layout.has(renamableNames(target)) ? '' : layout.unitsSince(known))
 }
 
 /**
@@ -95,16 +95,18 @@ function heirsOf({ target, heirs, known }: Footprint, layout: Layout): Digest {
 export function findTargets(
   made: Override,
   footprints: readonly Footprint[],
-  layout: Layout,
+  layout: AddressLayout,
 ): readonly OverrideTarget[] {
   const sampled = new Set(footprints.flatMap(({ sample }) => sample.map((id) => parseEndpointId(id).endpoint)))
   const digests = footprints.flatMap(({ covered }) => covered ?? [])
-  const wasCovered = ({ endpoint }: Member): boolean =>
+  const wasCovered = ({ endpoint }: PoolMember): boolean =>
     sampled.has(endpoint) || digests.some((covered) => digestHas(covered, endpoint))
   const known = footprints[0]?.known
   /** Whether a target has no address that has served, and that nobody has drained. */
   const isFree = (target: OverrideTarget): boolean =>
-    layout.within(target).every((one) => wasCovered(one) || (known !== undefined && !digestHas(known, one.endpoint)))
+    layout
+      .within(target)
+      .every((member) => wasCovered(member) || (known !== undefined && !digestHas(known, member.endpoint)))
   const narrow = (target: OverrideTarget): readonly OverrideTarget[] =>
     isFree(target)
       ? [target]
@@ -116,7 +118,7 @@ export function findTargets(
     const moved = findMoved(made, footprint, layout).flatMap(narrow)
     if (!exists(footprint, layout)) return moved
     // After a swap, the old name of a held pool has the machines with the current data.
-    const staying = moved.length > 0 && ownerOf(made) === 'hold' ? narrow(footprint.target) : [footprint.target]
+    const staying = moved.length > 0 && overrideOwner(made) === 'hold' ? narrow(footprint.target) : [footprint.target]
     return [...staying, ...moved]
   })
   // The way back from a split or a merge ends at the target that the operator has named.
@@ -132,49 +134,57 @@ export function findTargets(
 }
 
 /** An endpoint that has left its pool may be found by the footprint of another server. */
-function exists({ target }: Footprint, layout: Layout): boolean {
-  return target.kind === 'endpoint' ? layout.within(target).length > 0 : layout.has(namesOf(target))
+function exists({ target }: Footprint, layout: AddressLayout): boolean {
+  return target.kind === 'endpoint' ? layout.within(target).length > 0 : layout.has(renamableNames(target))
 }
 
 /** Where the addresses are now. Empty if the target still has a configured one, or if they are gone or have moved without a rename. */
-function findMoved(made: Override, footprint: Footprint, layout: Layout): readonly OverrideTarget[] {
+function findMoved(made: Override, footprint: Footprint, layout: AddressLayout): readonly OverrideTarget[] {
   const { target, sample } = footprint
-  const keptBy = (some: OverrideTarget): readonly Member[] => {
+  const keptBy = (some: OverrideTarget): readonly PoolMember[] => {
     const matches = layout.matcher(some)
-    const { service } = namesOf(some)
+    const { service } = renamableNames(some)
     return sample.flatMap((id) => layout.holders(parseEndpointId(id).endpoint, service).filter(matches))
   }
   const kept = keptBy(target)
   if (kept.some(({ isOfSource }) => !isOfSource || !footprint.isOfSource)) return []
   if (footprint.isLost) return kept.length === 0 && keptBy(made.target).length > 0 ? [made.target] : []
-  const names = namesOf(target)
+  const names = renamableNames(target)
   const isWithinMade = layout.matcher(made.target)
   const heirs = footprint.isOfSource ? heirsOf(footprint, layout) : undefined
   // An address that a source has given up is most often another machine when it comes again.
-  const mayFollow = (member: Member): boolean =>
+  const mayFollow = (member: PoolMember): boolean =>
     heirs === undefined || (!member.isOfSource && footprint.heirs === undefined)
-      ? ownerOf(made) === 'hold' || isWithinMade(member) || hasAddedName(member, footprint, layout)
+      ? overrideOwner(made) === 'hold' || isWithinMade(member) || hasAddedName(member, footprint, layout)
       : digestHas(heirs, unitOf(member, names))
   const successors = sample.flatMap((id) => findSuccessors(id, made, footprint, layout)).filter(mayFollow)
   const units = [...Map.groupBy(successors, (member) => unitOf(member, names)).values()]
-  return units.map(([one]) => withNames(target, one!))
+  return units.map(([member]) => withNames(target, member!))
 }
 
 /** An address that moves to a site, service or pool that was there before may be a floating one, which another machine has now. */
-function hasAddedName(member: Member, { target, known }: Footprint, layout: Layout): boolean {
-  if (known === undefined) return !layout.has(namesOf(target))
+function hasAddedName(member: PoolMember, { target, known }: Footprint, layout: AddressLayout): boolean {
+  if (known === undefined) return !layout.has(renamableNames(target))
   // A digest lacks the hosts of templates.
-  return !digestHas(known, unitOf(member, layout.isHost(member.service) ? { site: member.site } : namesOf(target)))
+  return !digestHas(
+    known,
+    unitOf(member, layout.isHost(member.service) ? { site: member.site } : renamableNames(target)),
+  )
 }
 
 /** The members that an endpoint has become. There are several only if nothing tells them apart. */
-function findSuccessors(id: string, made: Override, footprint: Footprint, layout: Layout): readonly Member[] {
+function findSuccessors(
+  id: string,
+  made: Override,
+  footprint: Footprint,
+  layout: AddressLayout,
+): readonly PoolMember[] {
   const { target, others = [], othersSteered = [], steered, isCrowded } = footprint
   const was = parseEndpointId(id)
-  const names = namesOf(target)
+  const names = renamableNames(target)
   const team = teamOfAuthor(made.author)
   const isInScope = layout.matcher(scopeOf(target))
-  const isNew = (member: Member): boolean => isInScope(member) && !others.includes(unitOf(member, names))
+  const isNew = (member: PoolMember): boolean => isInScope(member) && !others.includes(unitOf(member, names))
   const ofService = layout.holders(was.endpoint, was.service).filter(isNew)
   if (ofService.length > 0 || layout.isHost(was.service)) return ofService
   const sharers = new Set(others.map((unit) => serviceOfId(unit)))
@@ -189,8 +199,8 @@ function findSuccessors(id: string, made: Override, footprint: Footprint, layout
   return ofSite.length > 0 ? ofSite : unclaimed
 }
 
-function withNames(target: OverrideTarget, { service, site }: Pick<Member, 'service' | 'site'>): OverrideTarget {
-  const names = namesOf(target)
+function withNames(target: OverrideTarget, { service, site }: Pick<PoolMember, 'service' | 'site'>): OverrideTarget {
+  const names = renamableNames(target)
   return { ...target, ...(names.service !== undefined && { service }), ...(names.site !== undefined && { site }) }
 }
 

@@ -1,8 +1,8 @@
 import { hash } from 'node:crypto'
 import * as z from 'zod'
 import { goodFields } from '../../entries/foreign-data.ts'
-import { TARGET } from '../read-instruction.ts'
-import type { Digest } from './digest.ts'
+import { OVERRIDE_TARGET } from '../read-instruction.ts'
+import type { SetDigest } from './digest.ts'
 import type { Footprint } from './footprint.ts'
 
 /** Where one override stands at one server. */
@@ -19,8 +19,8 @@ export interface Trail {
  * The bookings of one target have equal trails. These repeats get the room that is left, and then only an entry in `sameAs`.
  */
 export function writeTrails(all: ReadonlyMap<string, Trail>): object | undefined {
-  const digests: Digest[] = []
-  const place = (digest: Digest | undefined): number | undefined => {
+  const digests: SetDigest[] = []
+  const place = (digest: SetDigest | undefined): number | undefined => {
     if (digest === undefined) return undefined
     if (!digests.includes(digest)) digests.push(digest)
     return digests.indexOf(digest)
@@ -90,7 +90,7 @@ export function readTrails(notes: unknown): ReadonlyMap<string, Trail> {
 }
 
 const FOOTPRINT = z.object({
-  target: TARGET,
+  target: OVERRIDE_TARGET,
   sample: z.array(z.string()),
   covered: z.int().optional(),
   known: z.int().optional(),
