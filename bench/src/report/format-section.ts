@@ -1,12 +1,12 @@
 import type { Goal, Section } from './section.ts'
 
-/** Prints a section as Markdown that is also readable as plain text. Columns without any value are left out. */
+/** Formats a section as Markdown that is also readable as plain text. Columns without any value are left out. */
 export function formatSection({ title, text, columns, rows }: Section): string {
   const filled = (cells: readonly string[]): readonly string[] => cells.filter((_, i) => rows.some((row) => row[i]))
   return `## ${title}\n\n${text.trim()}\n\n${formatTable(filled(columns), rows.map(filled))}`
 }
 
-/** Prints all goals with the measured values. */
+/** Formats all goals with the measured values. */
 export function formatGoals(goals: readonly Goal[]): string {
   const rows = goals.map(({ what, value, max, unit }) => [
     what,

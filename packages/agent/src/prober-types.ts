@@ -76,6 +76,7 @@ export type SampleListener = (id: string, hasFailed: boolean) => void
 /** What a prober keeps across a restart. */
 export interface ProberMemory extends ReporterMemory, ScoresMemory, HostsMemory, LimitsMemory {}
 
+/** The options of `startProber`. */
 export interface ProberOptions {
   /**
    * The name of the process. It determines when in the interval each target is probed, so that agents do not probe at the same

@@ -1,7 +1,7 @@
 import type { ProblemBody } from '@windrose/api'
 import type { Problem } from '@windrose/text'
 
-/** Prints epoch milliseconds in the format of the API. Times that a Date cannot hold become the nearest one that it can. */
+/** Formats epoch milliseconds in the format of the API. Times that a Date cannot hold become the nearest one that it can. */
 export function formatTime(timeMs: number): string {
   return new Date(Math.max(0, Math.min(timeMs, 8.64e15))).toISOString()
 }

@@ -28,7 +28,7 @@ export function readOctets(text: string): number[] | string {
   return octets
 }
 
-/** Prints octets in quotes; octets other than printable ASCII become `\DDD`. */
+/** Formats octets in quotes; octets other than printable ASCII become `\DDD`. */
 export function formatQuoted(octets: Uint8Array): string {
   let text = '"'
   for (const octet of octets) {

@@ -20,7 +20,7 @@ export function findNameSlips(text: string, name: Name, origin: Name): { message
 const MISSING_DOT_HINT = 'names are relative to $ORIGIN; is a final dot missing?'
 
 /**
- * True when a relative name already ends in the origin, as `www.example.org` does below `example.org.`. This is the most common
+ * Whether a relative name already ends in the origin, as `www.example.org` does below `example.org.`. This is the most common
  * mistake in master files: the name is read as www.example.org.example.org. Origins with one label are not checked, because there
  * it may be intended.
  */

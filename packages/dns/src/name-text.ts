@@ -69,7 +69,7 @@ export const NOT_ASCII: RegExp = /[^\x20-\x7e]/
 export const NOT_ASCII_HINT = 'resolvers ask for the xn-- form of such a name'
 
 /**
- * Prints the name that starts at `start` in the octets: absolute, with escapes where a character would not be read back as
+ * Formats the name that starts at `start` in the octets: absolute, with escapes where a character would not be read back as
  * itself: `www.example.org.`.
  */
 export function formatName(name: Uint8Array, start = 0): string {

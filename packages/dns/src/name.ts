@@ -19,7 +19,7 @@ export const LOWER_CASE: Uint8Array = Uint8Array.from({ length: 256 }, (_, octet
   octet >= 0x41 && octet <= 0x5a ? octet + 0x20 : octet,
 )
 
-/** True when the value is a well-formed name without further octets. */
+/** Whether the value is a well-formed name without further octets. */
 export function isName(value: unknown): value is Name {
   return value instanceof Uint8Array && value.length > 0 && nameLength(value, 0) === value.length
 }
@@ -49,12 +49,12 @@ export function nameKey(name: Name): string {
   return key
 }
 
-/** True when both names are equal, ignoring case. */
+/** Whether both names are equal, ignoring case. */
 export function equalNames(a: Name, b: Name): boolean {
   return a.length === b.length && equalTails(a, 0, b)
 }
 
-/** True when `name` is `apex` or below it. */
+/** Whether `name` is `apex` or below it. */
 export function isWithin(name: Name, apex: Name): boolean {
   const cut = name.length - apex.length
   let at = 0
@@ -81,7 +81,7 @@ export function labelsOf(name: Name): Uint8Array[] {
   return labels
 }
 
-/** True when the first label is a lone asterisk (RFC 4592 section 2.1.1). */
+/** Whether the first label is a lone asterisk (RFC 4592 section 2.1.1). */
 export function isWildcard(name: Name): boolean {
   return name[0] === 1 && name[1] === 0x2a
 }

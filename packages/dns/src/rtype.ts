@@ -114,8 +114,7 @@ export function rtypeOf(text: string): number | undefined {
 }
 
 /**
- * True for types that exist only in messages and that no zone can hold: OPT and 128 to 255 (RFC 6895 section 3.1),
- * and 0, which is reserved.
+ * Whether a type exists only in messages, so that no zone can hold it: OPT and 128 to 255 (RFC 6895 section 3.1), and 0, which is reserved.
  */
 export function isMetaRtype(rtype: number): boolean {
   return rtype === 0 || rtype === Rtype.OPT || (rtype >= 128 && rtype <= 255)

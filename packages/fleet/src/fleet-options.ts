@@ -7,6 +7,7 @@ import type { RestoredFleet } from './state/read-saved-fleet.ts'
 import type { CountedAnswers } from './verdicts/capacity/counted-answers.ts'
 import type { VerdictChange } from './verdicts/verdict-change.ts'
 
+/** The options of `Fleet`. */
 export interface FleetOptions extends ReplicationOptions, ProblemOptions {
   /** Starts the prober of this server. It calls `onStateChange` when a check result changes. */
   readonly startProber: (memory: ProberMemory | undefined, onStateChange: () => void) => FleetProber

@@ -2,6 +2,7 @@ import { TargetState } from './target-state.ts'
 
 /** The states that a target can push. */
 export const PUSH_STATUSES = ['ok', 'warning', 'critical'] as const
+/** A status that a push may report. */
 export type PushStatus = (typeof PUSH_STATUSES)[number]
 
 /** The state that a target reported. */

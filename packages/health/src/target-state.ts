@@ -7,6 +7,7 @@ export const TargetState = {
   /** Up, but the latest probe failed, so it may go down soon. Counts as up, and shortens TTLs. */
   failing: 3,
 } as const
+/** The state of a probe target. */
 export type TargetState = (typeof TargetState)[keyof typeof TargetState]
 
 /** Whether a state counts as up, which "failing" does. */

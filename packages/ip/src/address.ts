@@ -12,7 +12,7 @@ export function readAddress(text: string): Address | undefined {
 }
 
 /**
- * Prints an address, IPv6 in the format of RFC 5952: lower case, no leading zeros, the first of the longest runs of two or more
+ * Formats an address, IPv6 in the format of RFC 5952: lower case, no leading zeros, the first of the longest runs of two or more
  * zero groups as `::`, and IPv4-mapped addresses with a dotted quad.
  */
 export function formatAddress(address: Uint8Array): string {

@@ -11,7 +11,7 @@ export interface CodedClient {
   readonly isResolver: boolean
 }
 
-/** Prints a few letters and digits that a user can read out on the phone: `K7QM-2XW9-T4FA`. */
+/** Formats a few letters and digits that a user can read out on the phone: `K7QM-2XW9-T4FA`. */
 export function formatClientCode({ at, prefix, isResolver }: CodedClient): string {
   const { address, length } = prefix
   const isIpv6 = address.length === 16

@@ -26,7 +26,7 @@ export function readPrefix(text: string): { readonly prefix: Prefix; readonly ho
   return { prefix: { address: masked, length }, hostBitsSet: masked.some((octet, i) => octet !== address[i]) }
 }
 
-/** Prints a prefix as address, slash, length; also for host prefixes. */
+/** Formats a prefix as address, slash, length; also for host prefixes. */
 export function formatPrefix(prefix: Prefix): string {
   return `${formatAddress(prefix.address)}/${prefix.length}`
 }
@@ -40,7 +40,7 @@ export function maskAddress(address: Address, length: number): Address {
   return masked
 }
 
-/** True when the address has the prefix's family and starts with its bits. */
+/** Whether the address has the prefix's family and starts with its bits. */
 export function containsAddress(prefix: Prefix, address: Address): boolean {
   if (prefix.address.length !== address.length) return false
   const whole = prefix.length >> 3

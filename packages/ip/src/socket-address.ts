@@ -38,7 +38,7 @@ export function readServerAddress(text: string): SocketAddress | undefined {
 /** Examples of a name server's address, for hints. */
 export const SERVER_EXAMPLE = 'for example 192.0.2.53, 192.0.2.53:5353 or "[2001:db8::53]:53"'
 
-/** Prints an address and a port, IPv6 in brackets. */
+/** Formats an address and a port, IPv6 in brackets. */
 export function formatSocketAddress({ address, family, port }: SocketAddress): string {
   return family === 6 ? `[${address}]:${port}` : `${address}:${port}`
 }

@@ -34,7 +34,7 @@ export const SPECIAL_PURPOSE: readonly Prefix[] = [
   'ff00::/8', // multicast, RFC 4291
 ].map((text) => readPrefix(text)!.prefix)
 
-/** True when the address is in SPECIAL_PURPOSE. IPv4 addresses inside IPv6 are not considered here: see embeddedIpv4. */
+/** Whether the address is in SPECIAL_PURPOSE. IPv4 addresses inside IPv6 are not considered here: see embeddedIpv4. */
 export function isSpecialPurpose(address: Address): boolean {
   return SPECIAL_PURPOSE.some((prefix) => containsAddress(prefix, address))
 }
@@ -43,7 +43,7 @@ const PRIVATE = '127.0.0.0/8 ::1/128 10.0.0.0/8 172.16.0.0/12 192.168.0.0/16 100
   .split(' ')
   .map((text) => readPrefix(text)!.prefix)
 
-/** True for loopback, and for the networks of RFC 1918, RFC 6598 and RFC 4193. */
+/** Whether an address is a loopback address, or in the networks of RFC 1918, RFC 6598 or RFC 4193. */
 export function isPrivateAddress(address: Address): boolean {
   return PRIVATE.some((prefix) => containsAddress(prefix, address))
 }

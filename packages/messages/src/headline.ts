@@ -18,7 +18,7 @@ import { WEIGHT_WORDS } from './traffic-words.ts'
 export interface Headline {
   /** Whether users are affected now, or are about to be. */
   readonly isHurt: boolean
-  /** True if no endpoint is down and there is no problem at all. */
+  /** Whether no endpoint is down and there is no problem at all. */
   readonly isHealthy?: boolean
   /** One sentence. */
   readonly heading: string

@@ -53,7 +53,7 @@ export function beginHistory(seed: number, layout: FleetLayout, busyMs: number):
   return { seed, layout, settings: baseSettings(layout), ...empty, busyMs, endMs: WARM_MS + busyMs + CALM_MS }
 }
 
-/** Without `forMs` the fault lasts until the end. */
+/** Returns the step that begins a fault. Without `forMs` the fault lasts until the end. */
 export function faultStep(fault: Fault, atMs: number, forMs?: number): HistoryStep {
   return {
     atMs,

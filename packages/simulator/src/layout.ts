@@ -73,7 +73,7 @@ export function formatLayout({ servers, agents, stores, isSigned, hasDownAfter }
   return `${members.join(', ')}; entries are ${isSigned ? 'signed' : 'not signed'}${hasDownAfter ? '; checks have down_after' : ''}`
 }
 
-/** Each site has a network of its own, in which each subject takes the subnets that it needs. */
+/** Returns the address of a host at a site. Each site has a network of its own, in which each subject takes the subnets that it needs. */
 export function addressAt(layout: FleetLayout, site: string, subnet: number, host: number): string {
   return `10.${layout.sites.indexOf(site) + 1}.${subnet}.${host}`
 }

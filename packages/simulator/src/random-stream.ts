@@ -34,7 +34,7 @@ export class RandomStream implements Chance {
     return min + Math.floor(this.fraction() * (max - min + 1))
   }
 
-  /** True with this probability. */
+  /** Returns true with this probability. */
   chance(probability: number): boolean {
     return this.fraction() < probability
   }

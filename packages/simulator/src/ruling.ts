@@ -15,7 +15,7 @@ export type Ruling = typeof KEPT | Exception | { readonly broken: string }
 /** The ruling for a sample in which the promise holds. */
 export const KEPT = 'kept'
 
-/** `how` is for the person who replays the history. */
+/** Returns the ruling for a broken promise. `how` is for the person who replays the history. */
 export function broken(how: string): Ruling {
   return { broken: how }
 }

@@ -44,6 +44,7 @@ export interface PreparedConfiguration {
   readonly restored: FileContents
 }
 
+/** The options of `FileSource`. */
 export interface FileSourceOptions {
   readonly compiler: Compiler
   /** The path of `windrose.yaml`. */

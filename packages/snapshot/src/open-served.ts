@@ -17,6 +17,7 @@ import { followCopies, ZoneRenewer } from './reload/zone-renewer.ts'
 import { type FirstGeneration, Served } from './served.ts'
 import type { FleetHearing } from './unheard.ts'
 
+/** The options of `openServed`. */
 export interface ServedOptions extends FileSourceOptions, Pick<Machine, 'clock' | 'disk'> {
   readonly dns: DnsClient
   /**

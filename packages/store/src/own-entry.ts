@@ -80,7 +80,7 @@ export class OwnEntry {
     return this.#incarnation
   }
 
-  /** True if this process may write under the name. */
+  /** Whether this process may write under the name. */
   get hasName(): boolean {
     return this.#hasName
   }
@@ -93,7 +93,7 @@ export class OwnEntry {
     return this.#hasName
   }
 
-  /** True while another process uses this name, so that others ignore this process. */
+  /** Whether another process uses this name, so that others ignore this process. */
   get isDisplaced(): boolean {
     return !this.#hasName && (this.#other?.writes ?? 0) >= ALIVE_WRITES
   }

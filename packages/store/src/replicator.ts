@@ -21,6 +21,7 @@ import { Predecessor } from './predecessor.ts'
 import type { Store } from './store.ts'
 import { StoreSession, type StoreSessionContext } from './store-session.ts'
 
+/** The options of `Replicator`. */
 export interface ReplicatorOptions {
   readonly self: EntryWriter
   readonly namespace: string
@@ -144,7 +145,7 @@ export class Replicator {
           .toArray()
   }
 
-  /** True while another process uses this name, so that others ignore this process. */
+  /** Whether another process uses this name, so that others ignore this process. */
   get isDisplaced(): boolean {
     return this.#own.isDisplaced
   }

@@ -3,7 +3,7 @@ import { formatAddress, formatPrefix } from '@windrose/ip'
 import fc from 'fast-check'
 import { readQueryLog } from './read-query-log.ts'
 
-/** Prints `NAME TYPE CLIENT|- RESOLVER TIME|- COUNT` for each query, then the invalid lines. */
+/** Formats `NAME TYPE CLIENT|- RESOLVER TIME|- COUNT` for each query, then the invalid lines. */
 function read(text: string): string[] {
   const { queries, bad } = readQueryLog(text)
   return [

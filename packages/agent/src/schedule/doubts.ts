@@ -3,6 +3,7 @@ import type { Cancel, Timing } from '@windrose/system'
 import { TokenBucket } from '../token-bucket.ts'
 import type { ProbeTurns } from './turns.ts'
 
+/** The options of `Doubts`. */
 export interface DoubtsOptions {
   readonly clock: Timing
   readonly turns: ProbeTurns

@@ -18,6 +18,7 @@ import { LimitQueue } from './limit-queue.ts'
 import { OwnerCounts, type TargetOwner } from './owner-counts.ts'
 import { type Lane, StartQueue } from './start-queue.ts'
 
+/** The options of `ProbeRunner`. */
 export interface ProbeRunnerOptions {
   readonly clock: Timing
   /** Runs one probe. Never rejects, and ends soon after the signal aborts. */

@@ -5,6 +5,7 @@ import { TokenBucket } from '../token-bucket.ts'
 import type { ScheduleEntry } from './entry.ts'
 import { OwnerCounts, type TargetOwner } from './owner-counts.ts'
 
+/** The options of `QuickSamples`. */
 export interface QuickSamplesOptions {
   readonly clock: Timing
   readonly scores: Pick<Scores, 'get' | 'isPaused'>

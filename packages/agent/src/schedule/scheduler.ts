@@ -339,6 +339,7 @@ export class Scheduler {
   }
 }
 
+/** The options of `Scheduler`. */
 export interface SchedulerOptions
   extends ProbeRunnerOptions,
     Pick<DoubtsOptions, 'mayFall' | 'onDoubt'>,

@@ -4,6 +4,7 @@ import { type BodyOf, named, type RouteTable } from '../route.ts'
 import { textFor } from './fields.ts'
 import { OverrideBody } from './overrides.ts'
 
+/** The response of `POST /api/v1/alerts`. */
 export type AlertsBody = BodyOf<typeof AlertsBody>
 export const AlertsBody = named('AlertsBody', () =>
   z

@@ -45,6 +45,7 @@ const loss = () =>
     incident: z.string().nullable().describe('the id of the incident; null if the site had none'),
   })
 
+/** The response of `GET /api/v1/availability`. */
 export type AvailabilityBody = BodyOf<typeof AvailabilityBody>
 export const AvailabilityBody = named('AvailabilityBody', () =>
   z.object({
@@ -67,6 +68,7 @@ export const AvailabilityBody = named('AvailabilityBody', () =>
   }),
 )
 
+/** The response of `GET /api/v1/availability/days`. */
 export type AvailabilityDaysBody = BodyOf<typeof AvailabilityDaysBody>
 export const AvailabilityDaysBody = named('AvailabilityDaysBody', () =>
   z.object({
@@ -84,6 +86,7 @@ export const AvailabilityDaysBody = named('AvailabilityDaysBody', () =>
   }),
 )
 
+/** The response of `GET /api/v1/availability/minutes`. */
 export type AvailabilityMinutesBody = BodyOf<typeof AvailabilityMinutesBody>
 export const AvailabilityMinutesBody = named('AvailabilityMinutesBody', () =>
   z.object({

@@ -16,11 +16,13 @@ export const ChallengeBody = named('ChallengeBody', () =>
   }),
 )
 
+/** The response of `GET /api/v1/acme`. */
 export type ChallengesBody = BodyOf<typeof ChallengesBody>
 export const ChallengesBody = named('ChallengesBody', () =>
   z.object({ challenges: z.array(ChallengeBody()).describe('oldest first') }),
 )
 
+/** The response of `POST /api/v1/acme`. */
 export const ChallengeSetBody = named('ChallengeSetBody', () =>
   z.object({
     challenge: ChallengeBody(),
@@ -30,6 +32,7 @@ export const ChallengeSetBody = named('ChallengeSetBody', () =>
   }),
 )
 
+/** The response of `DELETE /api/v1/acme/{name}`. */
 export const ChallengesClearedBody = named('ChallengesClearedBody', () =>
   z.object({ cleared: z.array(ChallengeBody()), servers: ReachedServers() }),
 )

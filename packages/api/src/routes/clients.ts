@@ -3,6 +3,7 @@ import { type BodyOf, named, type RouteTable } from '../route.ts'
 import { moment, share } from './fields.ts'
 import { countryParts, MoveBody, SimulationBody, SiteShareBody, WeightedBody } from './what-if/simulation.ts'
 
+/** The response of `GET /api/v1/clients`. */
 export type ClientsBody = BodyOf<typeof ClientsBody>
 export const ClientsBody = named('ClientsBody', () =>
   z.object({

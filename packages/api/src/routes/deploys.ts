@@ -2,6 +2,7 @@ import * as z from 'zod'
 import { type BodyOf, named, type RouteTable } from '../route.ts'
 import { lostServers, OVERRIDE_FIELDS, OverrideBody, OverrideMadeBody, ReachedServers } from './overrides.ts'
 
+/** The response of `GET /api/v1/drains/{id}`. */
 export type DrainBody = BodyOf<typeof DrainBody>
 export const DrainBody = named('DrainBody', () =>
   z.object({
@@ -30,6 +31,7 @@ export const DrainBody = named('DrainBody', () =>
   }),
 )
 
+/** The response of `POST /api/v1/deploys/{id}/check`. */
 export type DeployCheckBody = BodyOf<typeof DeployCheckBody>
 export const DeployCheckBody = named('DeployCheckBody', () =>
   DrainBody().extend({
@@ -51,6 +53,7 @@ export const DeployCheckBody = named('DeployCheckBody', () =>
   }),
 )
 
+/** The response of `POST /api/v1/deploys/{id}/survey`. */
 export type OtherServersBody = BodyOf<typeof OtherServersBody>
 export const OtherServersBody = named('OtherServersBody', () =>
   z.object({

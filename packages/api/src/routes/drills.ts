@@ -6,6 +6,7 @@ import { line, share, target, textFor, time, Weight } from './fields.ts'
 import { OverrideBody, ReachedServers } from './overrides.ts'
 import { MoveBody } from './what-if/simulation.ts'
 
+/** The response of `POST /api/v1/drills`. */
 export type DrillMadeBody = BodyOf<typeof DrillMadeBody>
 export const DrillMadeBody = () =>
   z.object({
@@ -22,6 +23,7 @@ export const DrillMadeBody = () =>
     servers: ReachedServers(),
   })
 
+/** The response of `GET /api/v1/drills/{id}`. */
 export type DrillBody = BodyOf<typeof DrillBody>
 export const DrillBody = () =>
   z.object({

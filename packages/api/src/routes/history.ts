@@ -88,6 +88,7 @@ export const ChallengeEventBody = named('ChallengeEventBody', () =>
     .describe('An ACME challenge that was set.'),
 )
 
+/** The response of `GET /api/v1/audit`. */
 export type AuditBody = BodyOf<typeof AuditBody>
 export const AuditBody = named('AuditBody', () =>
   z.object({
@@ -99,6 +100,7 @@ export const AuditBody = named('AuditBody', () =>
 
 const series = () => z.array(z.number().nullable()).describe('one value per step; null if there is no data')
 
+/** The response of `GET /api/v1/history`. */
 export type LoadHistoryBody = BodyOf<typeof LoadHistoryBody>
 export const LoadHistoryBody = named('LoadHistoryBody', () =>
   z.object({
@@ -137,6 +139,7 @@ export const TransitionBody = named('TransitionBody', () =>
     .describe('A change in the health of an endpoint.'),
 )
 
+/** The response of `GET /api/v1/transitions`. */
 export const TransitionsBody = named('TransitionsBody', () => z.object({ transitions: z.array(TransitionBody()) }))
 
 const range = { from: moment, to: moment }

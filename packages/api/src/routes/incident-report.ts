@@ -99,6 +99,7 @@ const service = () =>
     endedAs: endedAs().exactOptional(),
   })
 
+/** The response of `GET /api/v1/incidents/{id}`. */
 export type IncidentReportBody = BodyOf<typeof IncidentReportBody>
 export const IncidentReportBody = named('IncidentReportBody', () =>
   z

@@ -116,6 +116,7 @@ export const drainObstacles = () =>
     )
     .describe('reasons against a drain of the pools in ongoing incidents; absent if there are none')
 
+/** The response of `GET /api/v1/incidents`. */
 export const IncidentsBody = named('IncidentsBody', () =>
   z.object({
     incidents: z.array(IncidentBody()).describe('newest first'),

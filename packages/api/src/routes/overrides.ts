@@ -7,6 +7,7 @@ const ACTIONS = ['drain', 'down', 'up'] as const
 
 /** A drain, or a state that an operator forces. */
 export type OverrideBody = BodyOf<typeof OverrideBody>
+/** The response of `POST /api/v1/deploys/{id}/renew`. */
 export const OverrideBody = named('OverrideBody', () =>
   z.object({
     id: z.string(),
@@ -110,11 +111,13 @@ const outlook = () => ({
   detours: z.array(DetourBody()).describe('where a full drain sends clients other than to a healthy site in service'),
 })
 
+/** The response of `GET /api/v1/overrides/preview`. */
 export type PreviewBody = BodyOf<typeof PreviewBody>
 export const PreviewBody = named('PreviewBody', () =>
   EffectBody().pick({ affected: true, ttlSeconds: true, warnings: true }).extend(outlook()),
 )
 
+/** The response of `POST /api/v1/deploys` and `POST /api/v1/overrides`. */
 export type OverrideMadeBody = BodyOf<typeof OverrideMadeBody>
 export const OverrideMadeBody = named('OverrideMadeBody', () =>
   EffectBody().extend({
@@ -131,11 +134,13 @@ export const OverrideMadeBody = named('OverrideMadeBody', () =>
   }),
 )
 
+/** The response of `DELETE /api/v1/overrides/{target}`. */
 export type OverridesClearedBody = BodyOf<typeof OverridesClearedBody>
 export const OverridesClearedBody = named('OverridesClearedBody', () =>
   EffectBody().extend({ cleared: z.array(OverrideBody()) }),
 )
 
+/** The response of `GET /api/v1/overrides`. */
 export type OverridesBody = BodyOf<typeof OverridesBody>
 export const OverridesBody = named('OverridesBody', () =>
   z.object({

@@ -45,6 +45,7 @@ const site = () =>
   })
 const sites = () => z.array(site()).describe('the sites where the service has endpoints')
 
+/** The response of `GET /api/v1/services`. */
 export type ServicesBody = BodyOf<typeof ServicesBody>
 export const ServicesBody = named('ServicesBody', () =>
   z.object({
@@ -67,6 +68,7 @@ export const ServicesBody = named('ServicesBody', () =>
   }),
 )
 
+/** The response of `GET /api/v1/services/{service}`. */
 export type ServiceBody = BodyOf<typeof ServiceBody>
 export const ServiceBody = named('ServiceBody', () =>
   z.object({
@@ -101,6 +103,7 @@ export const ServiceBody = named('ServiceBody', () =>
   }),
 )
 
+/** The response of `GET /api/v1/find`. */
 export type FoundBody = BodyOf<typeof FoundBody>
 export const FoundBody = named('FoundBody', () =>
   z

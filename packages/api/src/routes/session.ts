@@ -1,6 +1,7 @@
 import * as z from 'zod'
 import { type BodyOf, named, type RouteTable } from '../route.ts'
 
+/** The response of `GET /api/v1/session` and `POST /api/v1/session`. */
 export type SessionBody = BodyOf<typeof SessionBody>
 export const SessionBody = named('SessionBody', () =>
   z.object({

@@ -5,6 +5,7 @@ import { author, textFor, time } from './fields.ts'
 
 const endpointIds = () => z.array(z.string()).describe('as service/site/address')
 
+/** The response of `PUT /api/v1/services/{service}/pools/{site}/sources/{source}`, and of similar routes. */
 export type ListingBody = BodyOf<typeof ListingBody>
 export const ListingBody = named('ListingBody', () =>
   z
@@ -73,6 +74,7 @@ export const SourceListBody = named('SourceListBody', () =>
     .describe('The endpoints that one source has in one pool.'),
 )
 
+/** The response of `GET /api/v1/sources`. */
 export type SourcesBody = BodyOf<typeof SourcesBody>
 export const SourcesBody = named('SourcesBody', () => z.object({ now: time, lists: z.array(SourceListBody()) }))
 

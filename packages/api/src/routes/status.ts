@@ -9,6 +9,7 @@ import { drainObstacles, IncidentBody } from './incidents.ts'
 import { OverrideBody, spread } from './overrides.ts'
 import { CauseBody, note, problem } from './status-problems.ts'
 
+/** The response of `GET /readyz`. */
 export type ReadyBody = BodyOf<typeof ReadyBody>
 export const ReadyBody = named('ReadyBody', () =>
   z.object({
@@ -119,6 +120,7 @@ const config = () =>
     restartNeeded: z.array(z.string()).describe('keys whose new values need a restart'),
   })
 
+/** The response of `POST /api/v1/reload`. */
 export const ReloadBody = named('ReloadBody', () =>
   z.object({
     revision: z.string(),
@@ -251,6 +253,7 @@ const prober = () =>
     checks: z.array(z.object({ ...probeCounts(), name: z.string(), type: z.string() })),
   })
 
+/** The response of `GET /api/v1/status`. */
 export type StatusBody = BodyOf<typeof StatusBody>
 export const StatusBody = named('StatusBody', () =>
   ReadyBody().extend({
@@ -314,6 +317,7 @@ export const StatusBody = named('StatusBody', () =>
   }),
 )
 
+/** The response of `GET /api/v1/setup`. */
 export type SetupBody = BodyOf<typeof SetupBody>
 export const SetupBody = named('SetupBody', () =>
   z.object({

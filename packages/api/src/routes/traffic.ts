@@ -9,6 +9,7 @@ function top(description: string) {
   return z.array(z.object({ key: z.string(), queries: count })).describe(`${description}; most queries first`)
 }
 
+/** The response of `GET /api/v1/traffic`. */
 export type TrafficBody = BodyOf<typeof TrafficBody>
 export const TrafficBody = named('TrafficBody', () =>
   z

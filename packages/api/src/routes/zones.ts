@@ -2,6 +2,7 @@ import * as z from 'zod'
 import { type BodyOf, named, type RouteTable } from '../route.ts'
 import { count, time } from './fields.ts'
 
+/** The response of `POST /api/v1/zones/{zone}/retransfer`. */
 export const RetransferBody = () =>
   z.object({
     zone: z.string(),
@@ -47,6 +48,7 @@ export const ZoneBody = named('ZoneBody', () =>
   }),
 )
 
+/** The response of `GET /api/v1/zones`. */
 export type ZonesBody = BodyOf<typeof ZonesBody>
 export const ZonesBody = named('ZonesBody', () =>
   z.object({

@@ -40,12 +40,12 @@ export function ownContentOf(rollout: Rollout | undefined): string | null {
   return rollout?.ownContent ?? rollout?.content ?? null
 }
 
-/** Its owner's rollout that was in force when it began. */
+/** Returns the id of the rollout that was in force for the same owner when this one began. */
 export function previousOf({ previous, parent }: Rollout): string | null {
   return previous === undefined ? parent : previous
 }
 
-/** By team: the last rollout that a head contains. */
+/** Returns the last rollout of each team that a head contains. */
 export function teamHeadsOf(head: Rollout | undefined): Readonly<Record<string, string>> {
   const others = Object.entries(head?.heads ?? {}).filter(([owner]) => owner !== '')
   return Object.fromEntries(head?.team === undefined ? others : [...others, [head.team, head.id]])

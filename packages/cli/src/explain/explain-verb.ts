@@ -30,7 +30,7 @@ export async function explain(input: InputOf<typeof EXPLAIN>): Promise<void> {
   else print(formatExplanation(explanation))
 }
 
-/** Prints the decision and the trace of each name; for an area, those of each client class. */
+/** Formats the decision and the trace of each name; for an area, those of each client class. */
 function formatExplanation(explanation: ExplanationBody | AreaExplanationBody): string {
   if (!('classes' in explanation)) return `${clientText(explanation)}\n\n${explainHeadline(explanation).heading}`
   const summary = explanation.parts.length > 0 ? `\n\n${explainHeadline(explanation).heading}` : ''
@@ -110,7 +110,7 @@ function leftOutTexts(leftOut: ExplainedDecisionBody['decision']['leftOut']): st
   return [...byReason].map(([reason, endpoints]) => `${endpoints.join(', ')}: ${reason}`)
 }
 
-/** Prints only addresses; the variants above show the whole ids, `service/site/target`. */
+/** Formats only addresses; the variants above show the whole ids, `service/site/target`. */
 function pickText({ client, bucket, buckets, endpoints }: PickBody): string {
   const targets = endpoints.map((id) => parseEndpointId(id).endpoint)
   return `by client ${client}: bucket ${bucket} of ${formatNumber(buckets)} -> ${targets.join(', ')}`

@@ -61,7 +61,7 @@ function writeFiles({ files }: ImportResult, out: string): void {
   }
 }
 
-/** Prints findings like `windrose check` prints problems, with the lines of the source. Each cause is printed once. */
+/** Formats findings like `windrose check` prints problems, with the lines of the source. Each cause is printed once. */
 function formatFindings(findings: readonly ImportFinding[]): string {
   const files = new Map<string, readonly string[]>()
   const linesOf = (file: string): readonly string[] => {

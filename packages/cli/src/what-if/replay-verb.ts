@@ -59,7 +59,7 @@ async function replayAtServer(client: ControlClient, file: string, config: strin
   return { ...body, ...badLinesOf(log) }
 }
 
-/** Prints a replay: how many answers change, and for each name from what to what. `file` is the path of the queries. */
+/** Formats a replay: how many answers change, and for each name from what to what. `file` is the path of the queries. */
 function replayText(body: ReplayBody, file: string): string {
   const { before, after, queries, changed, aspects, names, notes, seconds } = body
   const changing = names.filter((name) => name.changed > 0)

@@ -15,6 +15,7 @@ export function localDirOf({ document, settings }: Compilation): string | undefi
  * this server cannot run the check.
  */
 export function localFile(compilation: Compilation, path: DocumentPath, name: string): string
+/** Returns the path of a file that the configuration names. */
 export function localFile(compilation: Compilation, path: DocumentPath, name: string | undefined): string | undefined
 export function localFile(compilation: Compilation, path: DocumentPath, name: string | undefined): string | undefined {
   if (name === undefined || name === '') return name

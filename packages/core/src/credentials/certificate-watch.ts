@@ -15,7 +15,7 @@ export interface CertificateFile {
   readonly text?: string
 }
 
-/** When a certificate ends, and where it was found. */
+/** The end of a certificate, and where the certificate was found. */
 export interface CertificateEnd extends CredentialEnd {
   /** Undefined if a store has presented it. */
   readonly file?: string | undefined

@@ -74,7 +74,7 @@ function formatSample(name: string, { suffix, labels = {}, value }: MetricSample
   return `${name}${suffix ?? ''}${pairs === '' ? '' : `{${pairs}}`} ${formatValue(value)}\n`
 }
 
-/** Prints the labels between the braces. */
+/** Formats the labels between the braces. */
 export function formatLabels(labels: NonNullable<MetricSample['labels']>): string {
   let text = ''
   for (const label in labels) text += `${text === '' ? '' : ','}${label}="${escapeLabel(String(labels[label]))}"`

@@ -4,7 +4,7 @@ export function readHex(text: string): Uint8Array | undefined {
   return Uint8Array.fromHex(text)
 }
 
-/** Prints octets as upper-case hexadecimal digits. */
+/** Formats octets as upper-case hexadecimal digits. */
 export function formatHex(octets: Uint8Array): string {
   return octets.toHex().toUpperCase()
 }

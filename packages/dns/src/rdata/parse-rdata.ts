@@ -26,7 +26,7 @@ export function parseRdata(reader: Reader, rtype: number, length: number, scratc
   return scratch.octets.slice(0, scratch.position)
 }
 
-/** True when the rdata is well formed for its type and has no compressed name; always true for types without a layout. */
+/** Whether the rdata is well formed for its type and has no compressed name; always true for types without a layout. */
 export function isRdata(rtype: number, rdata: Uint8Array): boolean {
   const copy = copyRdata(rtype, rdata, 'kept')
   // A compressed name would be copied as different octets.

@@ -41,7 +41,7 @@ export interface Peer {
   readonly name: string
   /** When its process started, in epoch milliseconds by its clock. */
   readonly start: number
-  /** True if it has written something new within SILENCE_MS. */
+  /** Whether it has written something new within SILENCE_MS. */
   readonly isAlive: boolean
   /** Milliseconds of LivedClock since its last new entry; Infinity if none was seen yet. */
   readonly ageMs: number

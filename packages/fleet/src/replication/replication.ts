@@ -14,7 +14,7 @@ export interface SavedReplication {
   readonly zones?: unknown
   /** When a process that had read the stores last saved the state, in epoch milliseconds. */
   readonly currentAt?: number | undefined
-  /** True until the server has heard its fleet. */
+  /** Whether the server has yet to hear its fleet. */
   readonly unheard?: unknown
 }
 

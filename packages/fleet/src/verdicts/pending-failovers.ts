@@ -21,7 +21,8 @@ import type { HealthRecords } from './records/records.ts'
 import type { VerdictInputs } from './write-table.ts'
 
 /**
- * With `failback: manual`, a failed pool keeps its clients until it is clear that it fails alone (H14).
+ * Delays the failovers that a person would have to undo. With `failback: manual`, a failed pool keeps its clients until it is clear that it
+ * fails alone (H14).
  *
  * Tiers that share a fault are probed at different moments, so their verdicts fall and rise seconds apart. One answer with the standby
  * in these seconds would be a failover that only an operator can undo. So the failover is pending until a later tier has been better

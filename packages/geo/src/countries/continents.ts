@@ -9,6 +9,7 @@ export const CONTINENTS = [
   'south-america',
 ] as const
 
+/** The code of a continent. */
 export type Continent = (typeof CONTINENTS)[number]
 
 /** The continent of a country, ISO 3166-1 alpha-2 in upper case; undefined for an unknown code. */

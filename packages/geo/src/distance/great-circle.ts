@@ -15,6 +15,7 @@ export function greatCircleKm(from: Coordinates, to: Coordinates): number {
 /** A point as a vector of length 1 from the centre of the Earth, for points that are compared often. */
 export type UnitVector = readonly [x: number, y: number, z: number]
 
+/** Returns a place as a point on the unit sphere. */
 export function unitVector(point: Coordinates): UnitVector {
   const latitude = (point.latitude * Math.PI) / 180
   const longitude = (point.longitude * Math.PI) / 180

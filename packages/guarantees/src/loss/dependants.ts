@@ -38,6 +38,7 @@ export interface ReachedPool extends Readonly<Record<Family, readonly Endpoint[]
   readonly isLastResort: boolean
 }
 
+/** Both address families. */
 export const FAMILIES: readonly Family[] = ['ipv4', 'ipv6']
 
 /** The classes of clients that a service tells apart. */

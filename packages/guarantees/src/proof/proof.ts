@@ -42,7 +42,7 @@ export interface Room {
   readonly sure?: Pick<Room, 'load' | 'when'> | undefined
 }
 
-/** The same proof, but broken if a service has less room than its load. */
+/** Returns the proof, marked as broken if a service has less room than its load. */
 export function underLoad(proof: GuaranteeProof, loadOf: (room: Room) => number): GuaranteeProof {
   const tight = proof.rooms.find((room) => isTooSmall(room, loadOf(room)))
   if (tight === undefined || proof.result === 'broken') return proof

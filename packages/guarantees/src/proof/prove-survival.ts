@@ -52,7 +52,7 @@ export function proveSurvival(
   return unnoticed === undefined ? {} : { unnoticed }
 }
 
-/** These clients, split by the fences of a service. */
+/** Splits these groups of clients by the fences of a service. */
 export function dependantsOf(service: Service, groups: readonly GuaranteeGroup[]): readonly Dependants[] {
   return listDependants(
     service,

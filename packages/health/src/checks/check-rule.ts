@@ -56,7 +56,7 @@ export function leavesOf(rule: CheckRule): readonly CheckLeaf[] {
   return rule.of.every((member) => member.kind === 'check') ? rule.of : rule.of.flatMap(leavesOf)
 }
 
-/** The same rule with other leaves. */
+/** Returns a rule of the same shape, with each leaf mapped. */
 export function mapLeaves(rule: CheckRule, map: (leaf: CheckLeaf) => CheckLeaf): CheckRule {
   return rule.kind === 'check' ? map(rule) : { ...rule, of: rule.of.map((member) => mapLeaves(member, map)) }
 }

@@ -41,7 +41,7 @@ export class SourceHistory {
     })
   }
 
-  /** True for the first verdict after a source has added the endpoint. There are as many of those as changes. */
+  /** Whether this is the first verdict after a source has added the endpoint. There are as many of those as changes. */
   takeFirstVerdict(endpoint: string): boolean {
     return this.#joining.delete(endpoint)
   }

@@ -35,6 +35,7 @@ export function weighAskers(
 const TYPES: Readonly<Record<Family, number>> = { ipv4: Rtype.A, ipv6: Rtype.AAAA }
 const MEMBERS = new Memo<ReadonlySet<ClientClass>>()
 
+/** Whether a query type is A or AAAA. */
 export function isAddressType(type: number): boolean {
   return type === TYPES.ipv4 || type === TYPES.ipv6
 }

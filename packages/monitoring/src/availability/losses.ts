@@ -31,7 +31,7 @@ export interface IncidentSpan {
 const UNDECIDED_MS = 180_000
 /** Failures with shorter pauses are one period, as in a crash loop. */
 const PAUSE_MS = 300_000
-/** After this time, a loss without an incident no longer changes. */
+/** The time after which a loss without an incident no longer changes. */
 export const SETTLED_MS: number = UNDECIDED_MS + PAUSE_MS
 /** New losses are at most so long. */
 const PIECE_MS = 60_000

@@ -49,7 +49,7 @@ export function createTally(): AvailabilityTally {
   return { measuredMs: 0, lostMs: 0, announcedMs: 0, announcedLostMs: 0, lastResortMs: 0, sites: new Map(), losses: [] }
 }
 
-/** All time with data. */
+/** Returns the milliseconds for which there is data. */
 export function countedMsOf({ measuredMs, announcedMs, lastResortMs }: Totals): number {
   return measuredMs + announcedMs + lastResortMs
 }

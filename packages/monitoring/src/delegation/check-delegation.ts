@@ -10,6 +10,7 @@ import type { DelegatedZone, DelegationFinding } from './delegated-zone.ts'
 import { addressesIn, findParent, resolveHost } from './find-parent.ts'
 import { type Delegation, readDelegation } from './read-delegation.ts'
 
+/** The options of `checkDelegation`. */
 export interface DelegationOptions {
   readonly host: Pick<Host, 'dns' | 'clock'>
   /** Resolvers that find the parent and the name servers outside the zone. */

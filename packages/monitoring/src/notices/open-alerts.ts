@@ -21,6 +21,7 @@ export function harmKeysIn(alerts: readonly OpenAlert[]): ReadonlySet<string> {
 
 const KEYS = new Memo<ReadonlySet<string>>()
 
+/** Lists the keys of the harms that an alert covers. */
 export function harmKeysOf({ harms }: OpenAlert): readonly string[] {
   return harms === '' ? [] : harms.split(' ')
 }

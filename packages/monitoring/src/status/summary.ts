@@ -18,7 +18,7 @@ import { agentBodies, lossBodies, serverBodies, storeBodies } from './fleet.ts'
 /** The status of the running server without its endpoints, for `windrose status` and the dashboard. */
 export type StatusSummary = Omit<StatusBody, 'endpoints' | 'endpointsLeftOut'>
 
-/** `control` is the address that the request came to. */
+/** Builds the summary of a server's state. `control` is the address that the request came to. */
 export function buildSummary(
   server: Server,
   incidents: readonly Incident[],

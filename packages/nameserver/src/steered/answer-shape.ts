@@ -10,7 +10,7 @@ import {
 } from '@windrose/steering'
 import { RECORD_FIXED } from './compose-variant.ts'
 
-/** True if neither `answers` nor an `all` step sets how many addresses an answer has. */
+/** Whether neither `answers` nor an `all` step sets how many addresses an answer has. */
 export function mayShorten({ answers, steps }: Service): boolean {
   return answers === Number.POSITIVE_INFINITY && !allSteps(steps).some(({ kind }) => kind === 'all')
 }

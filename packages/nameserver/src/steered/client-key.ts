@@ -45,7 +45,7 @@ export function clientKeyScope(query: Query): number {
   return query.subnetFamily === 1 ? KEY_BITS.ipv4 : KEY_BITS.ipv6
 }
 
-/** The same network as a value, for `explain`. */
+/** Returns the network that identifies the client of a query, as a prefix for `explain`. */
 export function clientKey({ query, source, family }: Exchange): Prefix {
   const { bySubnet } = query
   const isIpv4 = bySubnet ? query.subnetFamily === 1 : family === 4

@@ -188,7 +188,7 @@ interface CertifiedNames {
   readonly addresses: readonly string[]
 }
 
-/** Undefined if the file is missing. */
+/** Reads the names of the certificate in a file. Undefined if the file is missing. */
 export function readCertificate(file: string): CertifiedNames | undefined {
   if (!existsSync(file)) return undefined
   const text = readTextFile(file)

@@ -7,7 +7,10 @@ import type { FileEdits } from './edits/edits.ts'
 import { KEY_FILE } from './layout.ts'
 import type { FleetMember } from './member.ts'
 
-/** On each machine, with one identity in a line. It keeps `fleet sync` with an outdated folder from trusting them again. */
+/**
+ * The path of a machine's list of removed keys, with one identity in a line. It keeps `fleet sync` with an outdated folder from trusting
+ * them again.
+ */
 export const REMOVED_FILE = 'windrose/removed-keys'
 
 /** A member with each of its public keys, as `server:fra/ns1 BASE64`. A name alone may pass on to another machine. */

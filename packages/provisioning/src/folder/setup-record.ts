@@ -3,7 +3,7 @@ import { dirname, join } from 'node:path'
 import { describeFileError, replaceFileSync } from '@windrose/system'
 import { CommandFailure } from '@windrose/terminal'
 
-/** In /etc/windrose. It has the record, and copies of the files that `--replace` has replaced. */
+/** The folder of `windrose setup` in /etc/windrose. It has the record, and copies of the files that `--replace` has replaced. */
 export const SETUP_FOLDER = '.setup'
 
 /** What `windrose setup` remembers on a machine. */
@@ -14,7 +14,7 @@ export interface SetupRecord {
   readonly toRestart: readonly string[]
 }
 
-/** Undefined on a machine where the command has not run. Throws a CommandFailure. */
+/** Reads what `windrose setup` has recorded. Undefined on a machine where the command has not run. Throws a CommandFailure. */
 export function readSetupRecord(etc: string): SetupRecord | undefined {
   const file = recordFileIn(etc)
   if (!existsSync(file)) return undefined

@@ -38,7 +38,10 @@ export function formatAdministrator(password: string): string {
   return `user ${ADMINISTRATOR} #${hashPassword(password)} ${ADMINISTRATOR_ACL}`
 }
 
-/** For Debian's unit redis-server@windrose, which leaves another Redis on the machine alone; for a pod; or to run from `trialFolder`. */
+/**
+ * Formats the redis.conf of a store: for Debian's unit redis-server@windrose, which leaves another Redis on the machine alone; for a pod;
+ * or to run from `trialFolder`.
+ */
 export function formatRedis(bind: string, users: readonly string[], trialFolder?: string): string {
   const pathOf = (name: string): string => JSON.stringify(join(trialFolder ?? '/etc/redis', name))
   return `# A store for windrose, for Redis 7 or Valkey. Made by "windrose init".

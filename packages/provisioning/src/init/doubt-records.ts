@@ -81,7 +81,7 @@ export function isInZone(host: string, zone: string): boolean {
   return `.${host}`.endsWith(`.${zone}`)
 }
 
-/** In lower case, without a final dot. */
+/** Returns the owner name of a record in lower case, without a final dot. */
 export function ownerHost({ owner }: ExportedRecord): string {
   return hostOf(owner)
 }

@@ -44,7 +44,7 @@ export function readClusters(texts: readonly string[]): GivenSite[] {
   throw invalid('cluster', twice.name, `each needs a site of its own, such as ${twice.name}1 and ${twice.name}2`)
 }
 
-/** Each cluster is a site, with name servers at its address. Throws a usage error. */
+/** Designs an installation for Kubernetes. Each cluster is a site, with name servers at its address. Throws a usage error. */
 export function designClusters({ zone, servers, check, ...others }: Partial<InitAnswers>, image?: string): Design {
   if (zone === undefined || servers === undefined) {
     const example = 'windrose init --kubernetes --zone gslb.example.com --servers fra=192.0.2.53,iad=198.51.100.53'

@@ -36,7 +36,7 @@ interface NewZone {
 
 const MEGABYTES_MAX = 4
 
-/** Throws a CommandFailure. */
+/** Reads the zone file of the former provider. Throws a CommandFailure. */
 export function readZoneFile(file: string): string {
   try {
     if (statSync(file).size > MEGABYTES_MAX * 2 ** 20)
@@ -47,7 +47,10 @@ export function readZoneFile(file: string): string {
   }
 }
 
-/** Throws a CommandFailure if the file has errors, is that of another zone, or does not show what the provider served. */
+/**
+ * Decides which records of the former provider's zone file the new zone keeps. Throws a CommandFailure if the file has errors, is that of
+ * another zone, or does not show what the provider served.
+ */
 export function takeZoneFile(
   file: string,
   text: string,

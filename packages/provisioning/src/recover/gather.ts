@@ -121,7 +121,10 @@ export function findHost(
   return undefined
 }
 
-/** Only a person can tell a machine that has missed a change from one that somebody has tampered with. */
+/**
+ * Throws a CommandFailure if the machines disagree about the keys that they trust. Only a person can tell a machine that has missed a
+ * change from one that somebody has tampered with.
+ */
 export function refuseDisagreement(
   machines: readonly Pick<MachineCopy, 'name' | 'state'>[],
   lost: readonly FleetMember[],

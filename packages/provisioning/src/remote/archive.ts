@@ -28,7 +28,7 @@ const LOOK = `uname -m
 echo $(readlink /usr/bin/windrose)
 dpkg-query --show --showformat='\${db:Status-Status}' windrose 2> /dev/null || true`
 
-/** `said` is the output of `LOOK`. */
+/** Decides what installing an archive would do to a machine. `said` is the output of `LOOK`. */
 export function judgeArchive(version: string, processor: string, said: string): Offer {
   const [own, link = '', state] = said.split('\n')
   const installed = /^\.\.\/lib\/windrose\/([\w.+-]+)\/bin\//.exec(link)?.[1] ?? ''

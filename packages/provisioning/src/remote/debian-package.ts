@@ -5,7 +5,7 @@ import { checkWith } from './check-with.ts'
 import type { Offer, Package } from './offer.ts'
 import type { Shell } from './shell.ts'
 
-/** Undefined for any other file. */
+/** Returns the package in a .deb file. Undefined for any other file. */
 export function asDebianPackage(content: Buffer): Package | undefined {
   if (!String(content.subarray(0, 32)).startsWith('!<arch>\ndebian-binary')) return undefined
   return {

@@ -38,10 +38,16 @@ export interface MachineState {
   readonly status: StatusBody | undefined
 }
 
-/** It exists from a change of the list of stores until the next restart, so that a later run finishes what an interrupted one began. */
+/**
+ * The path of the file that marks a restart as due. It exists from a change of the list of stores until the next restart, so that a later
+ * run finishes what an interrupted one began.
+ */
 export const RESTART_MARK = '/run/windrose-sync.restart'
 
-/** It exists from a change until the machine is back, so that a retry from any folder does not carry a harmful change to the next one. */
+/**
+ * The path of the file with a machine's status before a change. It exists from a change until the machine is back, so that a retry from any
+ * folder does not carry a harmful change to the next one.
+ */
 export const BASELINE_FILE = '/run/windrose-sync.before'
 
 /** The status of a machine before a change, with which its later status is compared. */
@@ -113,7 +119,7 @@ async function readTokenMemory(
   }
 }
 
-/** Undefined if the server or its machine does not respond. */
+/** Reads the status of the server on a machine. Undefined if the server or its machine does not respond. */
 export async function readStatus(shell: Shell): Promise<StatusBody | undefined> {
   return withForeignTexts(parseStatus(String(await shell.read('windrose status --json || true').catch(() => ''))))
 }
@@ -127,7 +133,7 @@ function parseStatus(text: string): StatusBody | undefined {
   }
 }
 
-/** In the order in which they start. */
+/** Lists the systemd units of a member, in the order in which they start. */
 export function unitsOf({ kind, store }: FolderMember): readonly Unit[] {
   return store === undefined ? [Unit[kind]] : [Unit.store, Unit[kind]]
 }

@@ -1,7 +1,7 @@
 import { type ChildProcessWithoutNullStreams, spawn } from 'node:child_process'
 import { randomBytes } from 'node:crypto'
 
-/** For one command, for one that only looks and prints little, and for a login without questions. */
+/** The limits of ssh: for one command, for one that only reads and prints little, and for a login without questions. */
 export const SSH_LIMITS = { minutes: 30, megabytes: 512, lookMinutes: 3, loginMinutes: 1 } as const
 
 /** A word for sh. */

@@ -17,7 +17,7 @@ export interface CarriedFile {
   readonly isExecutable?: boolean
 }
 
-/** By their paths, which are those below /etc unless a function says otherwise. */
+/** Files for or from a machine, by their paths. These are paths below /etc unless a function says otherwise. */
 export type CarriedFiles = ReadonlyMap<string, CarriedFile>
 
 /** Wraps a text as a file to send. */
@@ -25,7 +25,7 @@ export function fileOf(text: string): CarriedFile {
   return { content: Buffer.from(text) }
 }
 
-/** Empty if there is no such file. */
+/** Returns the text of one of the files. Empty if there is no such file. */
 export function textIn(files: CarriedFiles, path: string): string {
   return decodeText(files.get(path)?.content ?? new Uint8Array())
 }
@@ -45,7 +45,7 @@ export function loadFiles(files: readonly FolderFile[]): Map<string, CarriedFile
   )
 }
 
-/** Those of these files that the machine has. */
+/** Fetches those of these files that the machine has. */
 export function fetchFiles(shell: Shell, paths: readonly string[]): Promise<CarriedFiles> {
   return fetchArchive(shell, '--dereference', paths)
 }

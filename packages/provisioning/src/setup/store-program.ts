@@ -16,7 +16,7 @@ const DEBIAN_UNITS = ['/usr/lib', '/lib'].map((top) => `${top}/systemd/system/re
 /** The path of the unit that `setup` writes for a store where the system has none. */
 export const OWN_UNIT: string = `/etc/systemd/system/${Unit.store}.service`
 
-/** Undefined if it lacks nothing. Throws a CommandFailure if it cannot run a store. */
+/** Finds what this machine lacks to run a store. Undefined if it lacks nothing. Throws a CommandFailure if it cannot run a store. */
 export async function findStoreNeed(): Promise<StoreNeed | undefined> {
   const found = (await Promise.all(['redis-server', 'valkey-server'].map(findProgram))).flatMap(
     (program) => program ?? [],
@@ -49,7 +49,7 @@ async function locate(name: string): Promise<string | undefined> {
   return isDone ? output : undefined
 }
 
-/** Throws a CommandFailure. */
+/** Installs the package or the unit that a store needs. Throws a CommandFailure. */
 export function provideStore(need: StoreNeed): Promise<void> {
   return need.kind === 'package' ? installPackage() : installUnit(need.program)
 }

@@ -5,7 +5,7 @@ import type { FileOwner } from './install-files.ts'
 
 /* What `windrose setup` asks of the programs of the system. */
 
-/** Undefined if the machine has no such user. */
+/** Looks up the ids of a user. Undefined if the machine has no such user. */
 export async function findUser(name: string): Promise<FileOwner | undefined> {
   const { isDone, output } = await runSystemProgram('getent', 'passwd', name)
   const [, , uid, gid] = output.split(':').map(Number)
@@ -22,7 +22,7 @@ export async function isActive(unit: Unit): Promise<boolean> {
   return (await runSystemProgram('systemctl', 'is-active', unit)).isDone
 }
 
-/** Throws a CommandFailure. */
+/** Runs `systemctl` with these arguments. Throws a CommandFailure. */
 export async function systemctl(...words: readonly string[]): Promise<void> {
   const { isDone, output } = await runSystemProgram('systemctl', ...words)
   if (!isDone) throw programFailure(`"systemctl ${words.join(' ')}" failed`, output)

@@ -16,7 +16,7 @@ export interface FleetStep {
   readonly isPreparation?: boolean
 }
 
-/** It is done on each of its machines in turn. */
+/** What `fleet sync` does for a step. It is done on each of its machines in turn. */
 export type Task = { readonly machines: readonly FolderMember[] } & (
   | { readonly kind: 'set up' | 'install' | 'start' | 'restart' | 'stop' | 'stop store' }
   | { readonly kind: 'reach' | 'await' | 'confirm' | 'move' }
@@ -36,7 +36,7 @@ export function step(text: string, ...lines: readonly string[]): FleetStep {
   return { text, lines }
 }
 
-/** No step if the task has no machine. */
+/** Returns the step for a task, or none if the task has no machine. */
 export function stepFor(task: Task, text: string, lines: readonly string[] = []): FleetStep[] {
   return task.machines.length === 0 ? [] : [{ text, lines, task }]
 }

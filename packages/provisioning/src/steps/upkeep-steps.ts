@@ -97,7 +97,7 @@ export const RENEWAL_STEPS: readonly FleetStep[] = [
   TELL_CLIENTS,
 ]
 
-/** `needingOld` may have certificates of the old authority that `fleet sync` cannot renew. */
+/** Returns the user's last step in a renewal. `needingOld` may have certificates of the old authority that `fleet sync` cannot renew. */
 export function endRenewalStep(needingOld: readonly string[]): FleetStep {
   const next =
     needingOld.length === 0
@@ -106,7 +106,7 @@ export function endRenewalStep(needingOld: readonly string[]): FleetStep {
   return step(`The certificates are renewed. Back up this folder and each server.\n${next}`)
 }
 
-/** For a server that has no other to learn from. */
+/** The step that brings a server up to date by hand, if it has no other to learn from. */
 export const CATCH_UP: FleetStep = step(
   'A new server starts with gslb/ and shared/. Before resolvers learn of it, make sure that these have your DNSSEC keys and your\n' +
     'latest changes. Then repeat your drains.',

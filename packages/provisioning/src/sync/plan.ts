@@ -40,7 +40,7 @@ export interface SyncPlan extends FleetSurvey, MemberPlan {
   remember(): void
 }
 
-/** It changes nothing. */
+/** Plans the steps that bring the machines to what the folder records. It changes nothing. */
 export async function makePlan(survey: FleetSurvey, permits: Permits, askZones: AskZones): Promise<SyncPlan> {
   const { fleet } = survey
   const findings = new SyncFindings()

@@ -26,7 +26,7 @@ export interface Revision {
   readonly texts: ReadonlyMap<string, string>
 }
 
-/** Rejects with a CommandFailure. */
+/** Fetches the revision in force from a server. Rejects with a CommandFailure. */
 export async function fetchRevision(shell: Shell): Promise<Revision> {
   const output = String(await shell.read('windrose config show --json'))
   try {
@@ -61,7 +61,7 @@ interface Edited {
   readonly remnants: readonly { readonly member: FleetMember; readonly files: readonly string[] }[]
 }
 
-/** `staying` are all members after these moves. */
+/** Edits the files of a revision for members that join or leave. `staying` are all members after these moves. */
 export function editRevision(
   { texts }: Pick<Revision, 'texts'>,
   zone: string,

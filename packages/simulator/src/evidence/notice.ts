@@ -5,7 +5,7 @@ import type { Ruling } from '../ruling.ts'
 import type { ReceivedNotice } from '../world/outside.ts'
 import type { World } from '../world/world.ts'
 
-/** As docs/how-to/get-notified.md describes it, with its arrival. */
+/** A notice as docs/how-to/get-notified.md describes it, with the time of its arrival. */
 export interface ArrivedNotice extends Omit<ReceivedNotice, 'body'> {
   readonly status: 'down' | 'up'
   readonly kind:
@@ -85,7 +85,7 @@ export function openPages(world: World): readonly ArrivedNotice[] {
 
 /** The fault of a whole site has been paged by then. */
 export const PAGED_MS = 42_000
-/** Each server waits so long for the one before it. */
+/** How long each server waits for the one that ranks before it. */
 export const RANK_MS = 30_000
 
 /** EA1: servers take their turns in the order of `vantage/name`. */

@@ -11,9 +11,9 @@ import type { World } from '../world/world.ts'
  * What the judges know from the world: when it last changed, and what each place could see.
  */
 
-/** With the check `tcp` all servers have followed a change by then: its fall or rise, a control query, the silence, and two beats. */
+/** The time in which all servers follow a change with the check `tcp`: its fall or rise, a control query, the silence, and two beats. */
 export const SETTLE_MS = 24_000
-/** The same for all checks of the simulator. */
+/** The time in which all servers follow a change with any check of the simulator. */
 export const SETTLE_ALL_MS = 36_000
 
 /** One interval of the check `tcp`, and the way of its result. After a repair, endpoints return one by one in this time (EH1). */

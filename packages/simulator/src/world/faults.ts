@@ -71,7 +71,7 @@ export function formatFault({ kind, at, to, skewMs }: Fault): string {
   return `${at} ${FAULTS[kind][1]}${to === undefined ? '' : ` ${to}`}${skew}`
 }
 
-/** `addresses` are those of the endpoints. */
+/** Draws a fault of this kind. `addresses` are those of the endpoints. */
 export function drawFault(
   draw: RandomStream,
   kind: FaultKind,

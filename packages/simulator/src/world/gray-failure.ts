@@ -18,7 +18,7 @@ export function isSeenFrom({ effect, from }: GrayFailure, vantage: string, site:
   return (from ?? vantage) === vantage && (effect !== 'loss' || vantage !== site)
 }
 
-/** For people: `40 % loss from sin`. */
+/** Describes a gray failure: `40 % loss from sin`. */
 export function formatGrayFailure({ effect, share, from }: GrayFailure): string {
   return `${Math.round(100 * share)} % ${effect}${from === undefined ? '' : ` from ${from}`}`
 }

@@ -31,7 +31,7 @@ export function tokenBucket(perMinute: number, burst: number, status: 429 | 503)
   }
 }
 
-/** So many requests of each client in a fixed window, which begins with its first request. */
+/** Returns a limit of so many requests for each client in a fixed window, which begins with its first request. */
 export function quota(requests: number, windowMs: number): OriginLimit {
   const windows = new Map<string, { readonly from: number; count: number }>()
   return {

@@ -48,6 +48,7 @@ interface Copy {
 /** Judges ask twice a second, and the same copies give the same transfer. */
 const TRANSFERS = new WeakMap<object, Copy>()
 
+/** Transfers the zone from a server. Undefined if it does not run. */
 export function transferWithSerial({ process, dns }: ServerMachine): Copy | undefined {
   if (!process?.isRunning || dns === undefined) return undefined
   const { copies = [], settings } = dns.runtime.snapshot

@@ -110,9 +110,10 @@ export class AliasResolver extends Value<Snapshot['aliases']> {
   }
 }
 
-/** By key. `resolvedAt` is in epoch milliseconds. */
+/** The saved addresses of aliases, by their keys. `resolvedAt` is in epoch milliseconds. */
 export type SavedAliases = ReadonlyMap<string, AliasAddresses & { readonly resolvedAt: number }>
 
+/** The options of `AliasResolver`. */
 export interface AliasResolverOptions {
   /** `ADDRESS:PORT` of the resolvers to ask; if empty, those of the system. */
   readonly servers: readonly string[]

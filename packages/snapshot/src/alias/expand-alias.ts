@@ -25,8 +25,8 @@ export interface ExpandedAlias {
 }
 
 /**
- * Each address gets the checks of the alias, which still present its name to the endpoint. The alias is up while one of its
- * addresses is, and down without any. `probeOf` finds a configured target by id.
+ * Replaces an alias with one endpoint for each of its addresses. Each address gets the checks of the alias, which still present its name to
+ * the endpoint. The alias is up while one of its addresses is, and down without any. `probeOf` finds a configured target by id.
  */
 export function expandAlias(
   configured: CompiledEndpoint,

@@ -103,7 +103,7 @@ export function servingLevel(state: PoolState): number {
   return level < 0 ? LEVELS.length : level
 }
 
-/** The same choice for endpoints that serve on another basis. */
+/** Returns the choice for endpoints that serve on another basis. */
 export function chooseLevel(choice: Choice, level: number): Choice {
   return { ...choice, level, basis: LEVELS[level]?.basis ?? 'none' }
 }

@@ -116,6 +116,7 @@ export const FORCED_DOWN: Down = { ...DOWN, isForced: true }
 
 /** The state of an endpoint as people see it. Servers store and compare these numbers. */
 export const Verdict = { unknown: 0, up: 1, down: 2, flapping: 3 } as const
+/** What the votes say of an endpoint. */
 export type Verdict = (typeof Verdict)[keyof typeof Verdict]
 
 /** The verdict that people see. Flapping and shedding hide the present result. */

@@ -14,6 +14,7 @@ import { CLUSTER_ADVICE, explainRedisError } from './explain-error.ts'
 import { type Handshake, primariesOf, RedisConnection } from './redis-connection.ts'
 import { redisUserOf } from './redis-login.ts'
 
+/** The options of `openRedis`. */
 export interface RedisOptions {
   readonly namespace: string
   /** The name of the connection, as CLIENT LIST shows it. */

@@ -31,6 +31,7 @@ export interface TwoPhaseSet<T extends Instruction> {
   readonly gone?: IdRanges
 }
 
+/** A set to which nothing was ever added. */
 export const EMPTY_SET: TwoPhaseSet<never> = { made: new Map<string, never>(), cleared: new Map() }
 
 /** The union of two sets. Returns `known` itself if `more` adds nothing. */

@@ -62,7 +62,7 @@ async function explain(name: string, client: string, more: Record<string, string
   return body
 }
 
-/** Prints `SITE-ADDRESS: /24s, /48s by EXAMPLE` for each class. */
+/** Formats `SITE-ADDRESS: /24s, /48s by EXAMPLE` for each class. */
 function linesOf({ classes }: AreaExplanationBody): string[] {
   return classes.map(({ units, explanation }) => {
     const answer = explanation.response.answers.at(-1)?.split(' ').at(-1)

@@ -17,7 +17,7 @@ export function zoneWarning(position: Position, finding: ZoneFinding): Problem {
   return { severity: 'warning', position, ...finding }
 }
 
-/** Prints a position in another file or elsewhere in this one: `zones/example.org.zone:12`. */
+/** Formats a position in another file or elsewhere in this one: `zones/example.org.zone:12`. */
 export function formatPosition(position: Position): string {
   return `${position.file}:${position.line}`
 }

@@ -52,6 +52,7 @@ export const Found = {
   nodata: 6,
   nxdomain: 7,
 } as const
+/** The kind of result that a lookup has. */
 export type Found = (typeof Found)[keyof typeof Found]
 
 /** The result of a look-up. Each thread has one object, which every look-up overwrites. */

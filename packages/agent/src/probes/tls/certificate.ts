@@ -3,7 +3,7 @@ import { checkServerIdentity, type PeerCertificate } from 'node:tls'
 import { EXPIRY_CONCERN_DAYS } from '@windrose/health'
 import { formatFirst, printableText } from '@windrose/text'
 
-/** When one certificate of a chain is valid, in epoch milliseconds. */
+/** The time during which one certificate of a chain is valid, in epoch milliseconds. */
 export interface CertificateTerm {
   readonly from: number
   readonly to: number

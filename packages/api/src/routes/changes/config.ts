@@ -2,6 +2,7 @@ import * as z from 'zod'
 import type { BodyOf, RouteTable } from '../../route.ts'
 import { RolloutBody } from './rollouts.ts'
 
+/** The response of `GET /api/v1/config` and `GET /api/v1/teams/{team}/files`. */
 export type ConfigBody = BodyOf<typeof ConfigBody>
 export const ConfigBody = () =>
   z.object({

@@ -13,6 +13,7 @@ const content = () =>
 
 /** One rollout, with its phase and its servers. */
 export type RolloutBody = BodyOf<typeof RolloutBody>
+/** The response of `POST /api/v1/rollouts/{id}/dismissal`. */
 export const RolloutBody = () =>
   z
     .object({
@@ -55,6 +56,7 @@ export const RolloutBody = () =>
     })
     .describe('One attempt to give a revision to all servers.')
 
+/** The response of `GET /api/v1/rollouts`. */
 export type RolloutsBody = BodyOf<typeof RolloutsBody>
 export const RolloutsBody = () =>
   z.object({
@@ -143,6 +145,7 @@ export const ROLLBACK_FIELDS = {
   author,
 }
 
+/** The response of `POST /api/v1/rollouts`, and of similar routes. */
 export const BegunBody = () =>
   RolloutBody().extend({
     warnings: z.array(ProblemBody()).optional().describe('such as of a possible secret'),

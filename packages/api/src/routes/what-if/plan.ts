@@ -128,6 +128,7 @@ export const OrphanBody = () =>
     message: z.string(),
   })
 
+/** The response of `POST /api/v1/teams/{team}/plan`, and of similar routes. */
 export type PlanBody = BodyOf<typeof PlanBody>
 export const PlanBody = () =>
   z.object({

@@ -54,6 +54,7 @@ export const ReplayedNameBody = named('ReplayedNameBody', () =>
   }),
 )
 
+/** The response of `POST /api/v1/replay`. */
 export type ReplayBody = BodyOf<typeof ReplayBody>
 export const ReplayBody = named('ReplayBody', () =>
   z.object({

@@ -180,6 +180,7 @@ const siteLoad = () =>
     limit: z.number().describe('the load above which clients spill over to other sites'),
   })
 
+/** The response of `POST /api/v1/simulate`. */
 export type SimulationBody = BodyOf<typeof SimulationBody>
 export const SimulationBody = named('SimulationBody', () =>
   z.object({

@@ -27,7 +27,7 @@ export interface GuardRules {
   readonly proxy?: ControlConfiguration['proxy']
   /** The address in the configuration of the API. */
   readonly address: string
-  /** True if only this machine can reach the API, over HTTP. Otherwise it uses HTTPS. */
+  /** Whether only this machine can reach the API, over HTTP. Otherwise it uses HTTPS. */
   readonly isLocal: boolean
   readonly grants: Grants
   /** Epoch milliseconds. */

@@ -1,4 +1,6 @@
-/** By the hash of a token: the ends of its sessions that were signed out, in epoch milliseconds, earliest first. */
+/**
+ * The saved sign-outs: for the hash of each token, the ends of its sessions that were signed out, in epoch milliseconds, earliest first.
+ */
 export type SavedSignOuts = Readonly<Record<string, readonly number[]>>
 
 /** Sessions that ended early. A session is known by its token and its end; without this list, a copy of its cookie would work. */

@@ -61,7 +61,7 @@ export function isLaterMove(a: ClientMove, b: ClientMove): boolean {
   return (a.serial - b.serial || a.to - b.to) > 0
 }
 
-/** The same move on a clock that is so far ahead. The clock of the state file shows 0. */
+/** Converts a move to a clock that is `aheadMs` ahead. The clock of the state file shows 0. */
 export function shiftMove(move: ClientMove, aheadMs: number): ClientMove {
   const shift = (time: LivedTime): LivedTime => Math.round(addMs(time, aheadMs)) as LivedTime
   return {

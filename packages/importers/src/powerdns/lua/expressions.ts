@@ -127,6 +127,7 @@ export class ExpressionReader {
   }
 }
 
+/** Evaluates each of the expressions. */
 export function evaluateAll(expressions: readonly LuaExpression[], scope: LuaScope): LuaValue[] {
   return expressions.map((expression) => expression(scope))
 }

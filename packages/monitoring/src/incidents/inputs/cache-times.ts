@@ -11,7 +11,7 @@ interface CacheTime {
   readonly ttlMs: number
 }
 
-/** By site. */
+/** For each site, how long answers with it may stay in caches. */
 export type CacheTimes = ReadonlyMap<string, CacheTime>
 
 /** When all answers with a site expire that were given until `at`. Those of an earlier process may have had the longest TTL. */

@@ -12,7 +12,7 @@ export const ALERTMANAGER: ReceiverFormat = {
 }
 
 /**
- * Prints the body for Alertmanager, which merges alerts with equal labels, and ends those that are not repeated:
+ * Composes the body for Alertmanager, which merges alerts with equal labels, and ends those that are not repeated:
  * https://prometheus.io/docs/alerting/latest/alerts_api/
  *
  * It reads times by its own clock. It refuses an alert that starts in its future, and fires one that ends there.

@@ -15,7 +15,7 @@ function composeForSlack(message: NoticeMessage): object {
 }
 
 /**
- * Prints an Adaptive Card for a workflow of Teams, which takes 28 KB. Unlike a TextBlock, a TextRun is not read as Markdown.
+ * Composes an Adaptive Card for a workflow of Teams, which takes 28 KB. Unlike a TextBlock, a TextRun is not read as Markdown.
  * https://learn.microsoft.com/microsoftteams/platform/webhooks-and-connectors/how-to/add-incoming-webhook
  */
 function composeForTeams(message: NoticeMessage): object {

@@ -20,7 +20,7 @@ export const PAGERDUTY: ReceiverFormat = {
 }
 
 /**
- * Prints the events for PagerDuty, one for each request. The host adds the routing key.
+ * Composes the events for PagerDuty, one for each request. The host adds the routing key.
  * https://github.com/PagerDuty/developer-docs/blob/main/docs/events-API-v2/02-Trigger-Events.md
  */
 function composeForPagerDuty(

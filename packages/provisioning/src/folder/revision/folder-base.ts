@@ -22,7 +22,10 @@ const BASE = join(FOLDER, 'base.json')
 /** The relative paths that `writeBase` writes to. */
 export const BASE_FILES: readonly string[] = [IGNORE, BASE]
 
-/** Undefined without a record that counts. In git, only that of a pull does: git brings changes that leave no record. */
+/**
+ * Reads what the files of a folder build on. Undefined without a record that counts. In git, only that of a pull does: git brings changes
+ * that leave no record.
+ */
 export function readBase(dir: string): FolderBase | undefined {
   try {
     const { identity, server, team, rollout } = JSON.parse(readFileSync(join(dir, BASE), 'utf8'))
@@ -34,7 +37,10 @@ export function readBase(dir: string): FolderBase | undefined {
   }
 }
 
-/** Unless it is pulled, this skips a folder in git, and one in which others could lay links, such as /tmp. Throws if it cannot write. */
+/**
+ * Records what the files of a folder build on. Unless it is pulled, this skips a folder in git, and one in which others could lay links,
+ * such as /tmp. Throws if it cannot write.
+ */
 export function writeBase(dir: string, { server, team, rollout, isPulled }: FolderBase): void {
   const isLink = (path: string): boolean =>
     lstatSync(join(dir, path), { throwIfNoEntry: false })?.isSymbolicLink() ?? false

@@ -13,7 +13,7 @@ export interface FileChoices {
   readonly remove?: readonly string[]
 }
 
-/** The same with paths that are relative to `dir`, as the messages have them. Throws a CommandFailure. */
+/** Returns the choices with paths that are relative to `dir`, as the messages have them. Throws a CommandFailure. */
 export function readChoices(dir: string, { send = [], fetch = [], remove = [] }: FileChoices): Required<FileChoices> {
   const read = (names: readonly string[]): string[] =>
     names.map((given) => {

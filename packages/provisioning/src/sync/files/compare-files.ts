@@ -100,7 +100,10 @@ export function sourceOfCopy({ folder, derived }: SeenMachine, path: string, dig
   )
 }
 
-/** Call it before edited files are sent. If one does harm and stops the run, the operator can take it back in the folder. */
+/**
+ * Records which files are being sent to a machine. Call it before edited files are sent. If one does harm and stops the run, the operator
+ * can take it back in the folder.
+ */
 export function noteSending(machine: SeenMachine, files: CarriedFiles): void {
   writeProgress(machine.folder, { agreed: compareFiles(machine).agreed, sent: digestsOf(files) })
 }

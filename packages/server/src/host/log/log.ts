@@ -39,7 +39,7 @@ export async function createLog(options: LogOptions = {}): Promise<Logger> {
   )
 }
 
-/** Prints the message alone, because it contains the data of the fields; only errors have more, the stack. */
+/** Formats the message alone, because it contains the data of the fields; only errors have more, the stack. */
 function textForPeople(line: Record<string, unknown>, messageKey: string): string {
   const { err } = line
   const stack = typeof err === 'object' && err !== null && 'stack' in err ? `\n${String(err.stack)}` : ''
@@ -48,6 +48,7 @@ function textForPeople(line: Record<string, unknown>, messageKey: string): strin
 
 const MESSAGE_MAX = 4000
 
+/** The options of `createLog`. */
 export interface LogOptions {
   /** The level until the configuration sets another. */
   readonly level?: 'trace' | 'debug' | 'info' | 'warn' | 'error' | 'fatal'

@@ -34,6 +34,7 @@ export const SELDOM: object = {
   rise: 1,
 }
 
+/** Draws the scene of a seed. */
 export function drawScene(seed: number): BlinkScene {
   const draw = new RandomStream(seed).fork('scene')
   const blinks = draw.pick([0, 1, 1, 1, 2, 3])

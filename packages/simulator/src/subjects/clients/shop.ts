@@ -24,6 +24,7 @@ export interface ShopKeys extends Partial<DrawnService> {
   readonly layout?: FleetLayout
 }
 
+/** A history with one small service, and the owners of its endpoints. */
 export interface Shop {
   readonly history: SimulatedHistory
   readonly service: DrawnService

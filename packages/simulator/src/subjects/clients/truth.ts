@@ -21,7 +21,7 @@ export interface EndpointFact {
   readonly isDrained: boolean | undefined
 }
 
-/** By address. */
+/** Gives the facts about the endpoint with an address. */
 export type Facts = (address: string) => EndpointFact
 
 /** Whether a server must count an endpoint as healthy. */
@@ -34,10 +34,12 @@ export function isWell(result: EndpointFact['result']): boolean {
   return result === 'up' || result === 'sound'
 }
 
+/** Whether an endpoint is listed and well. */
 export function isSound({ listing, result }: EndpointFact): boolean {
   return listing === 'listed' && isWell(result)
 }
 
+/** Whether an endpoint is down, disputed, or has never been up. */
 export function isDead({ result }: EndpointFact): boolean {
   return result === 'disputed' || result === 'down' || result === 'never'
 }
@@ -47,7 +49,7 @@ export function isUnconfirmed({ result }: EndpointFact): boolean {
   return result === 'expired' || result === 'stranded'
 }
 
-/** It cannot be a client's healthy address. */
+/** Whether an endpoint cannot be a client's healthy address. */
 export function isOut(fact: EndpointFact): boolean {
   return fact.listing === 'removed' || isDead(fact)
 }

@@ -21,6 +21,7 @@ export interface Surge {
   readonly keepsConnections?: boolean
 }
 
+/** When the surge of clients begins. */
 export const SURGE_AT: number = WARM_MS + 20_000
 
 /**

@@ -37,7 +37,10 @@ const PLOTS: Readonly<
 
 type PlotName = 'bad pool' | 'bad machine' | 'bad link' | 'no refuge' | 'deploys'
 
-/** By default, 30 % of the requests get an error, and a check that avoids such pools probes each second. */
+/**
+ * The keys of a history with a gray failure. By default, 30 % of the requests get an error, and a check that avoids such pools probes each
+ * second.
+ */
 export interface GrayKeys
   extends Omit<InitKeys, 'check'>,
     Partial<Pick<GrayService, 'intervalMs' | 'avoids' | 'isSpared'>> {
@@ -147,7 +150,7 @@ export function behindFirewalls(seed: number, firewalls: readonly Fault[], some:
   return { ...history, steps: firewalls.map((fault) => faultStep(fault, 0)), endMs: SETTLE_ALL_MS + 4000 }
 }
 
-/** The same with drawn firewalls and vantages. */
+/** Draws a history with firewalls and vantages of its own. */
 export function firewallHistory(seed: number): SimulatedHistory {
   const draw = new RandomStream(seed)
   const sites = ['ams', 'ord', 'sin']

@@ -16,7 +16,7 @@ export function initFleet(
   return history
 }
 
-/** It is steered under its own name. The clients at the first site prefer the first pool. */
+/** A service as `init` writes it. It is steered under its own name. The clients at the first site prefer the first pool. */
 export interface InitService {
   readonly name: string
   /** The addresses at each site, in the order of the layout. */
@@ -51,7 +51,7 @@ export function addInitService(
   return { name, pools }
 }
 
-/** Without `forMs` the failure lasts until the end. */
+/** Returns the step that gives some addresses a gray failure. Without `forMs` the failure lasts until the end. */
 export function grayStep(
   addresses: readonly string[],
   failure: GrayFailure,

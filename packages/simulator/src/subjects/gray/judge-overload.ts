@@ -35,7 +35,7 @@ export function judgeLesserFault(world: World, { name, crowd }: InitService & { 
   world.rule('C11 apart', brokenBy(hasReturned && `clients of ${name} are back at a pool that fails without them`))
 }
 
-/** By then the clients have settled after their first return to the overloaded pool, and after their second (EC11). */
+/** The times by which clients have settled after their first return to the overloaded pool, and after their second (EC11). */
 export const ROUNDS_MS: readonly [number, number] = [330_000, 900_000]
 const WINDOW_MS = 60_000
 /** Without sharing, at least a sixth fails. */

@@ -31,6 +31,7 @@ export function lasting(fault: Fault, forMs: number = LASTS_MS): HistoryStep {
 }
 
 const LASTS_MS = 62_000
+/** The time at which the fault of a written history begins. */
 export const MIDDLE_MS: number = WARM_MS + 30_000
 
 /** Two to four sites, with a store outside, at one site, at two, or at all. */
@@ -97,7 +98,7 @@ const SINGLES = new RandomStream('single faults').some(
   Number.POSITIVE_INFINITY,
 )
 
-/** So many seeds in a row give every history with one fault. */
+/** The number of seeds in a row that give every history with one fault. */
 export const SINGLE_COUNT: number = SINGLES.length
 
 /** Draws a history with exactly one fault. */

@@ -6,6 +6,7 @@ import { FLEET } from '../../world/faults.ts'
 import { ask, formatAnswer } from '../../world/user.ts'
 import type { World } from '../../world/world.ts'
 
+/** Stands for the loss of every store at once. */
 export const ALL_STORES = 'all stores'
 
 /**

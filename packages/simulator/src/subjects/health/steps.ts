@@ -2,7 +2,7 @@ import type { HistoryStep } from '../../history.ts'
 import { siteOf, somebodyAt } from '../../layout.ts'
 import { call } from '../../world/user.ts'
 
-/** All servers and agents stop in good order, and start again. */
+/** Returns the step in which all servers and agents stop in good order, and start again. */
 export function restartAllStep(atMs: number): HistoryStep {
   return {
     atMs,

@@ -26,7 +26,7 @@ export interface CallerInstruction {
 /** A site with no other endpoints than those of the service `ops`, so that its drains leave other subjects alone. */
 export const SITE = 'lab'
 
-/** `target` is the id of an endpoint of `ops`. */
+/** Draws an instruction that a caller gives. `target` is the id of an endpoint of `ops`. */
 export function drawInstruction(draw: RandomStream, target: string): CallerInstruction {
   const forMs = draw.pick([30_000, 50_000, 3_600_000])
   return draw.pick([
@@ -99,7 +99,7 @@ export function challenge(value: string, forMs: number): CallerInstruction {
   }
 }
 
-/** `address` is that of the endpoint at SITE. */
+/** Returns the instruction that starts a drill. `address` is that of the endpoint at SITE. */
 export function drill(address: string, forMs: number): CallerInstruction {
   return {
     ...drain(`site:${SITE}`, forMs),

@@ -6,7 +6,7 @@ import type { Fault } from '../../world/faults.ts'
 import { read } from '../../world/user.ts'
 import { passDays } from '../sources/days.ts'
 
-/** By then, the servers have dropped the entry that the stores have lost. */
+/** The time by which the servers have dropped the entry that the stores have lost. */
 export const FORGOTTEN_MS = 180_000
 const DAYS_MS = 100_000
 const NOTICED_MS = 15_000

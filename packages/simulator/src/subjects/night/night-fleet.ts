@@ -26,11 +26,12 @@ export function isPage({ status, severity }: ArrivedNotice): boolean {
   return status === 'down' && severity === 'page'
 }
 
+/** Lists the notices that page somebody. */
 export function pagesOf(world: World): readonly ArrivedNotice[] {
   return noticesOf(world).filter(isPage)
 }
 
-/** All origins but `active` respond as replicas do. */
+/** Returns the step after which all origins but `active` respond as replicas do. */
 export function electStep(addresses: readonly string[], active: readonly string[], atMs: number): HistoryStep {
   return {
     atMs,
@@ -41,4 +42,5 @@ export function electStep(addresses: readonly string[], active: readonly string[
   }
 }
 
+/** The keys of a check that takes the status 503 for a replica. */
 export const REPLICATED: object = { passive_when: { status: [503] } }

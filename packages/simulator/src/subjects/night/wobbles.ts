@@ -21,6 +21,7 @@ export const RHYTHMS: readonly (readonly [failsMs: number, worksMs: number])[] =
   [90_000, 90_000],
 ]
 
+/** How long a site wobbles. */
 export const WOBBLE_MS = 600_000
 
 /** One origin fails and recovers for ten minutes. By default the seed chooses how. */

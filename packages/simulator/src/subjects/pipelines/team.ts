@@ -3,7 +3,9 @@ import { ZONE } from '../../world/configuration.ts'
 
 /** The name of the team, of its token, and of the service that it deploys. */
 export const TEAM = 'cart'
+/** The TTL of the team's service. */
 export const TTL_MS = 5000
+/** How long the team's clients keep an address after its TTL. */
 export const LINGER_MS = 4000
 /** The team's other service has no checks, so only overrides change its answers. */
 export const UNCHECKED = { service: 'cart-db', label: 'db.cart', hosts: [2, 3] } as const

@@ -5,6 +5,7 @@ import { addInitService, initFleet } from '../gray/init-fleet.ts'
 import { RegretJudge } from './judge-regret.ts'
 import { drawScene, REGRET_SCENES, type RegretScene } from './scenes.ts'
 
+/** A history with the judges that count what its users lose. */
 export interface RegretHistory extends SimulatedHistory {
   readonly watchers: readonly RegretJudge[]
 }

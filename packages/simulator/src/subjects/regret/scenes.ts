@@ -24,7 +24,7 @@ function failing(shares: readonly number[], forMs = HOUR_MS): (ms: number) => re
 
 const burst = failing([0.4], 20_000)
 
-/** Each has the seconds that its users may lose, as a mean over seeds. */
+/** The scenes in which steering is compared with a fixed answer. Each has the seconds that its users may lose, as a mean over seeds. */
 export const REGRET_SCENES: Readonly<Record<string, RegretScene & { readonly goal: number }>> = {
   'a shared fault, busy sites': { ...BUSY, faults: failing([0.3, 0.3], 60_000), goal: 20 },
   'a burst, small standby': { ...SMALL, faults: burst, goal: 14 },

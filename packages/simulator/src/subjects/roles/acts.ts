@@ -8,6 +8,7 @@ import type { Cluster } from './cluster.ts'
 /** One thing that happens to a cluster. It is over after ACT_MS. */
 type Act = (world: World, cluster: Cluster, draw: RandomStream) => unknown
 
+/** How long one act may take. */
 export const ACT_MS = 240_000
 
 /** What may happen to a cluster, by name. */
@@ -87,7 +88,7 @@ export const ACTS: Readonly<Record<string, Act>> = {
   },
 }
 
-/** No fault overlaps with a request, so each gets a response. */
+/** Sends a request to the control API. No fault overlaps with a request, so each gets a response. */
 export async function send<Body>(world: World, request: Request): Promise<Response<Body>> {
   return (await call<Body>(world, world.servers[0]!, { ...request, waitMs: 30_000 }))!
 }

@@ -30,13 +30,17 @@ const CHANGES: Record<EditionChange, (settings: Settings, number: number, layout
   },
 }
 
+/** The changes that alter no answer for the worse. */
 export const ROUTINE = ['only records', 'another check that passes'] as const
-/** It needs `addBusy`. */
+/** The change that makes a check slower. It needs `addBusy`. */
 export const PATIENT = 'a more patient check for busy'
+/** The changes that a rollout must let through. */
 export const GOOD: readonly EditionChange[] = [...ROUTINE, PATIENT]
+/** The changes that bring in a check which healthy endpoints fail. */
 export const WRONG_CHECKS = ['a check that fails', 'a check that passes only from the first site'] as const
+/** The changes that leave a name without a healthy address. */
 export const EMPTYING = ['a service without endpoints for fed', 'dead addresses for fed'] as const
-/** They need `addFenced`. */
+/** The changes that leave fenced clients without an address. They need `addFenced`. */
 export const EMPTYING_FENCE = ['an empty pool behind the fence', 'a dead IPv6 address behind the fence'] as const
 
 /** The ways in which an edition differs from the first. */
@@ -75,7 +79,7 @@ const SUBNET = 70
 /** A new machine of `fed` is first probed after this time. */
 export const BOOT_MS = 6000
 
-/** `shop` has one of these at each site, and answers with all that are up. */
+/** Returns the addresses of `shop`, which has one at each site, and answers with all that are up. */
 export function shopAddresses(layout: FleetLayout): readonly string[] {
   return layout.sites.map((site) => addressAt(layout, site, SUBNET, 1))
 }
@@ -163,7 +167,7 @@ export function renamedIn(edition: number): string {
   return `store${edition % 3}`
 }
 
-/** Undefined if the server does not answer. */
+/** Asks a server for the number of the edition that it serves. Undefined if the server does not answer. */
 export function editionAt(server: ServerMachine): number | undefined {
   const [record] = resolve(server, 'edition', Rtype.TXT)?.records ?? []
   return record === undefined ? undefined : Number(record.split(' ')[1])

@@ -118,7 +118,7 @@ export class AttemptLedger {
   }
 }
 
-/** Undefined while the route waits for the disk: no time passes while judges look. */
+/** Reads a server's list of rollouts. Undefined while the route waits for the disk: no time passes while judges look. */
 export async function listAtOnce(world: World, server: ServerMachine): Promise<RolloutsBody | undefined> {
   let body: RolloutsBody | undefined
   void read(world, server, 'GET /api/v1/rollouts').then((response) => {

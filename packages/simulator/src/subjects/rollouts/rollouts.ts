@@ -64,7 +64,7 @@ export function addRollouts(history: SimulatedHistory, hasBrokenGuarantee = fals
   return operators
 }
 
-/** At any time some machine has not been probed yet. */
+/** Adds machines that keep joining, so that at any time one has not been probed yet. */
 export function addChurn({ steps }: SimulatedHistory, at: string): void {
   const join = (world: World, host: number): void => {
     void register(world, at, host)
@@ -73,7 +73,10 @@ export function addChurn({ steps }: SimulatedHistory, at: string): void {
   steps.push({ atMs: WARM_MS, text: `machines keep registering at fed, at ${at}`, run: (world) => join(world, 1) })
 }
 
-/** From `atMs` on, for three seconds, one name after the other loses its only machine. So that happens at each stage of a rollout. */
+/**
+ * Adds a series of removals. From `atMs` on, for three seconds, one name after the other loses its only machine. So that happens at each
+ * stage of a rollout.
+ */
 export function addRemovals({ layout, settings, steps }: SimulatedHistory, at: string, atMs: number): void {
   const site = layout.sites[0]!
   for (let i = 0; i < 40; i++) {

@@ -132,7 +132,7 @@ function unreadyMark(address: string): string {
   return `${address} not ready`
 }
 
-/** It tells the drain of a team from a hold for failback. */
+/** The reason that a team gives for its drains. It tells them from a hold for failback. */
 export const DRAIN_REASON = 'work'
 /** The servers have started. */
 const FIRST_MS = 4000

@@ -72,7 +72,7 @@ function probed(intervalMs: number, keys: object, times: Omit<Timing, 'intervalM
   return { keys: { type: 'http', interval: `${intervalMs}ms`, ...keys }, intervalMs, ...times }
 }
 
-/** Each feature is drawn by itself, so that any two of them meet in some service. */
+/** Draws a service. Each feature is drawn by itself, so that any two of them meet in some service. */
 export function drawService(
   layout: FleetLayout,
   number: number,

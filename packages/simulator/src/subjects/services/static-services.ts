@@ -29,7 +29,7 @@ function steer({ settings }: SimulatedHistory, name: string, service: object): v
   settings.zone.steer[name] = name
 }
 
-/** `web` has one endpoint at each site and answers with all that are up, so its answers show every verdict. */
+/** Adds the service `web`. `web` has one endpoint at each site and answers with all that are up, so its answers show every verdict. */
 export function addWeb(history: SimulatedHistory): Steered {
   const own = webAddresses(history)
   for (const address of own) history.addresses.push(address)
@@ -37,12 +37,12 @@ export function addWeb(history: SimulatedHistory): Steered {
   return { name: 'web', allowedAt: () => own, settleMs: SETTLE_MS }
 }
 
-/** `held` has the endpoints of `web`, and manual failback. */
+/** Adds the service `held`. `held` has the endpoints of `web`, and manual failback. */
 export function addHeld(history: SimulatedHistory): void {
   steer(history, 'held', { policy: { failover: { failback: 'manual' } }, checks: ['tcp'], pools: webPools(history) })
 }
 
-/** `app` is drawn: its sites, pools, policy and check, and perhaps a fence, an inner service and capacities. */
+/** Adds the service `app`. `app` is drawn: its sites, pools, policy and check, and perhaps a fence, an inner service and capacities. */
 export function addApp(history: SimulatedHistory, draw: RandomStream): Steered {
   const { layout, settings } = history
   const sites = draw.some(layout.sites, draw.pick([1, 2, 2, 2, 3, 3]))
@@ -80,7 +80,7 @@ export function addApp(history: SimulatedHistory, draw: RandomStream): Steered {
   }
 }
 
-/** `leased` is like `web`, but its pool at one site is empty. Returns the address that may register there. */
+/** Adds the service `leased`. `leased` is like `web`, but its pool at one site is empty. Returns the address that may register there. */
 export function addLeased(history: SimulatedHistory, site: string): string {
   const address = addressAt(history.layout, site, 0, 20)
   history.addresses.push(address)

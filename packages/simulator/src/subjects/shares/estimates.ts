@@ -2,6 +2,7 @@ import type { ServerMachine } from '../../host/server-machine.ts'
 import type { World } from '../../world/world.ts'
 import { FAILS_AT } from './scene.ts'
 
+/** A server's estimate of the share of failed requests. */
 export interface Estimate {
   readonly share: number
   /** For so long the server had data. */

@@ -32,7 +32,7 @@ export interface Origin {
   readonly outage?: OriginOutage
 }
 
-/** By default it begins at FAILS_AT, and lasts until the repair. */
+/** An outage of one origin. By default it begins at FAILS_AT, and lasts until the repair. */
 export interface OriginOutage {
   readonly condition: OriginCondition
   readonly afterMs?: number
@@ -51,7 +51,7 @@ interface Timing {
   readonly checkMs: number
 }
 
-/** `init` has no tuning key. The last two count regular probes. */
+/** The names of the checks of these scenes. `init` has no tuning key. The last two count regular probes. */
 export type CheckName = 'init' | 'noting' | 'plain' | 'slow'
 
 const PLAIN = { fall: 3, keep_connection: 'off', when_unreliable: 'note' }

@@ -11,7 +11,7 @@ import { addPool, drawPoolOptions, FIRST_MS } from './pool.ts'
 
 const DAY_MS = 86_400_000
 
-/** All machines are stopped, and start again so many days later. */
+/** Adds a step in which all machines are stopped, and start again so many days later. */
 export function passDays({ steps }: SimulatedHistory, atMs: number, days: number): void {
   steps.push({
     atMs,

@@ -15,6 +15,7 @@ export interface Wish {
   readonly isRelative?: boolean
 }
 
+/** One write that a caller has sent. */
 export interface Write extends Wish {
   readonly sentAt: number
   /** It has taken effect by then, or never will. */

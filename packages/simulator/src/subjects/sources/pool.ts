@@ -5,6 +5,7 @@ import { addressAt, OUTSIDE } from '../../layout.ts'
 import type { RandomStream } from '../../random-stream.ts'
 import type { Exception } from '../../ruling.ts'
 
+/** How long dropped endpoints stay in the answers of these pools. */
 export const GRACE_MS = 20_000
 
 /** The choices for a pool whose endpoints come from a source. */
@@ -134,6 +135,7 @@ const SLOT_MS = 6000
 /** The servers have started. */
 export const FIRST_MS = 5000
 
+/** Formats addresses for the report of a broken promise. */
 export function formatList(addresses: readonly string[]): string {
   return addresses.join(' ') || 'nothing'
 }

@@ -32,7 +32,7 @@ export const OF_TEAM = ['only a record', 'a pool at the spare site', 'a fence ar
 export const OF_PLATFORM = ['only a record', 'no spare site'] as const
 /** The changes that exceed a team's rights. */
 export const EXCESSES = ["another owner's record", "another owner's name", 'a probe outside its networks'] as const
-/** Its trial would take 80 s to find the fault. */
+/** A change whose harm shows late. Its trial would take 80 s to find the fault. */
 export const SLOW = 'a check that fails slowly'
 /** The ways in which an edition differs from the first. */
 export type TeamChange = typeof SLOW | (typeof OF_TEAM | typeof OF_PLATFORM | typeof EXCESSES)[number]

@@ -97,6 +97,7 @@ export function after(before: Holdings, { owner, edition }: TeamAttempt): Holdin
   return { ...before, [owner]: { edition: edition ?? previous, previous: present } }
 }
 
+/** Describes what a server answers for an owner. */
 export function formatAnswers(owner: FileOwnerName, edition: number | undefined, addresses: readonly string[]): string {
   return `${owner} with edition ${edition} and ${addresses.join(' ') || 'no address'}`
 }

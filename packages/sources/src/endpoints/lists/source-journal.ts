@@ -147,7 +147,7 @@ export class SourceJournal {
     return lines + formatSavedAt(this.#registry, false)
   }
 
-  /** Prints the lists piece by piece: other work runs in between, and on a full disk the attempt ends with the first piece. */
+  /** Writes the lists piece by piece: other work runs in between, and on a full disk the attempt ends with the first piece. */
   async #rewrite(): Promise<void> {
     const registry = this.#registry
     let octets = 0
