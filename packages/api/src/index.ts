@@ -70,13 +70,13 @@ export type {
 } from './routes/overrides.ts'
 export type { FoundBody, ServiceBody, ServicesBody } from './routes/services.ts'
 export type { SessionBody } from './routes/session.ts'
+export type { SetupBody } from './routes/setup.ts'
 export type { ListingBody, SourceListBody, SourcesBody } from './routes/sources.ts'
 export type {
   EndpointBody,
   KnownAgentBody,
   KnownServerBody,
   ReadyBody,
-  SetupBody,
   SiteBody,
   StatusBody,
 } from './routes/status.ts'

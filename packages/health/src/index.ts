@@ -19,12 +19,6 @@ export {
   FOLLOW_UP_MS,
   findLenientChecks,
   type GrpcCheck,
-  type HeaderExpectation,
-  HTTP_DEFAULTS,
-  type HttpAuth,
-  type HttpCheck,
-  type HttpRequestCheck,
-  type HttpsCheck,
   type IcmpCheck,
   type LoadField,
   type LoadFigure,
@@ -40,7 +34,6 @@ export {
   PUSH_TIMING,
   RENEWALS_PER_SECOND,
   type RedisCheck,
-  type StatusRange,
   type TcpCheck,
   usesTls,
 } from './checks/check.ts'
@@ -71,6 +64,15 @@ export {
   voteLagMs,
   whileAwaited,
 } from './checks/check-time.ts'
+export {
+  type HeaderExpectation,
+  HTTP_DEFAULTS,
+  type HttpAuth,
+  type HttpCheck,
+  type HttpRequestCheck,
+  type HttpsCheck,
+  type StatusRange,
+} from './checks/http-check.ts'
 export { EXPIRY_CONCERN_DAYS, type TlsOptions } from './checks/tls-options.ts'
 export {
   type EndpointMemory,

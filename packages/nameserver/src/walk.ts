@@ -34,13 +34,14 @@ import {
 import type { Runtime } from './runtime.ts'
 import { poolAliasKey, type Snapshot } from './snapshot.ts'
 import { BodyHalf, bodyHalf, negativeBody } from './static/body-image.ts'
-import { anyRecord, createAnswer, negativeAnswer, rrsetAnswer } from './static/static-answer.ts'
+import { anyRecord, createAnswer, negativeAnswer } from './static/static-answer.ts'
 import { ACME_SERVICE, WHOAMI_SERVICE } from './steered/built-in-services.ts'
 import { Entry, EntryFlag, Variant, VariantKind } from './steered/cache-words.ts'
 import { countLoad } from './steered/count-load.ts'
 import { steer } from './steered/steer.ts'
 import { variantRecords } from './steered/variant-records.ts'
 import { mayBeKnown } from './unheard.ts'
+import { visitedAnswer } from './visited-answer.ts'
 import { addExtendedError, InfoCode } from './wire/extended-error.ts'
 import { HEADER_LENGTH } from './wire/parse-query.ts'
 
@@ -99,7 +100,7 @@ function prove(exchange: Exchange, runtime: Runtime): void {
     return
   }
   const owner = qnameOf(exchange)
-  const here = answerOf(runtime, owner)
+  const here = visitedAnswer(runtime, owner)
   const { answers, authorities } = dnssecRecordsFor(runtime, owner, exchange.query.qtype, here)
   part.body = -1
   part.answer = {
@@ -296,7 +297,7 @@ function followChain(exchange: Exchange, runtime: Runtime, qname: Name): Answer 
   /** The DNAMEs used since the last CNAME, each with the length of the name that it was applied to. */
   const dnames = new Map<string, number>()
   for (let owner = qname; ;) {
-    const here = answerOf(runtime, owner)
+    const here = visitedAnswer(runtime, owner)
     // A record may be in an answer only once (RFC 2181 5), but a DNAME may apply to several names of the chain.
     const added = here.answers.filter((record) => !chain.some((known) => isSameDname(known, record)))
     chain.push(...added)
@@ -338,21 +339,6 @@ function dnameKey({ zone, rrset }: Lookup): string {
 
 function isSameDname(a: Rr, b: Rr): boolean {
   return a.rtype === Rtype.DNAME && b.rtype === Rtype.DNAME && equalNames(a.owner, b.owner)
-}
-
-/** What a name adds to the answer, as a value. */
-function answerOf({ snapshot, found, cache, part, load }: Runtime, owner: Name): Answer {
-  const { image } = found
-  const { variant, body, rcode } = part
-  if (part.answer !== undefined) return part.answer
-  if (variant > 0) {
-    const answers = variantRecords(cache, variant, owner)
-    countLoad(cache, variant, answers.length, load)
-    return createAnswer({ answers, spareAnswers: part.mayShorten ? answers.length - 1 : 0 })
-  }
-  if (body < 0) return createAnswer({ rcode })
-  if (body < negativeBody(image)) return rrsetAnswer(snapshot.zones, image, body, owner)
-  return { ...negativeAnswer(image, part.ttl), rcode }
 }
 
 /**

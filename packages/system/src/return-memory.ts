@@ -1,7 +1,7 @@
 import { setImmediate } from 'node:timers/promises'
 import { setFlagsFromString } from 'node:v8'
 import { runInNewContext } from 'node:vm'
-import { loadLibc } from './libc.ts'
+import { loadLibc } from './linux/libc.ts'
 
 /** mallopt(3). */
 const M_MMAP_THRESHOLD = -3

@@ -12,7 +12,7 @@ import { followRollout } from './run-rollout.ts'
 jest.mock('../client/api-options.ts', () => ({ clientOf: jest.fn() }))
 jest.mock('@windrose/terminal/user-name', () => ({ userName: () => 'ann' }))
 jest.mock('../plan/ask-plan.ts', () => ({ askPlan: jest.fn() }))
-jest.mock('../plan/plan-text.ts', () => ({ planText: () => 'the plan', planSummary: () => ['one', 'two'] }))
+jest.mock('../plan/plan-text.ts', () => ({ formatPlan: () => 'the plan', planSummary: () => ['one', 'two'] }))
 jest.mock('@windrose/terminal/progress/progress', () => ({
   progress() {},
   endProgress() {},

@@ -33,7 +33,7 @@ export function fleetHeadline({ servers, agents, stores }: Pick<StatusBody, 'ser
     ...(agents.length > 0 ? [`${agentsUp} of ${formatCount(agents.length, 'agent')} reporting`] : []),
   ]
   const state = stores.length === 0 ? 'It runs its own health checks and has no store.' : `${shared.join(', ')}.`
-  const isVoting = [...servers, ...agents].every((process) => process.state === 'voting')
+  const isVoting = [...servers, ...agents].every((member) => member.state === 'voting')
   const isHealthy = servers.length > 1 && faults.length === 0 && storesUp === stores.length && isVoting
   return { heading, lead: [...others, state].join(' '), isHealthy }
 }

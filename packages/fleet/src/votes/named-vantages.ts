@@ -71,9 +71,7 @@ export class NamedVantages {
       this,
       inputs,
       () =>
-        new Map(
-          all.map((process) => [process.key, findUnreached(process, all, this.#unreached.get(process.key), evidence)]),
-        ),
+        new Map(all.map((voter) => [voter.key, findUnreached(voter, all, this.#unreached.get(voter.key), evidence)])),
     )
   }
 

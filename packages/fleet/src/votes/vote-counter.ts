@@ -223,18 +223,18 @@ export class VoteCounter {
 
   /** All processes that vote now, this server first. */
   voters(endpointIndex: EndpointIndex): readonly Voter[] {
-    return this.#connected(endpointIndex).map((process) => {
-      const { key, vantage, name, states: reported, passive } = process
-      const counted = key === undefined ? this.#prober.counted?.() : process.counted
-      const early = key === undefined ? this.#prober.early?.() : process.body?.early
-      const sampled = key === undefined ? this.#prober.sampled?.() : process.body?.sampled
+    return this.#connected(endpointIndex).map((voter) => {
+      const { key, vantage, name, states: reported, passive } = voter
+      const counted = key === undefined ? this.#prober.counted?.() : voter.counted
+      const early = key === undefined ? this.#prober.early?.() : voter.body?.early
+      const sampled = key === undefined ? this.#prober.sampled?.() : voter.body?.sampled
       const unreliable = (): readonly string[] =>
         key === undefined ? this.#prober.unreliable() : this.#reader.unreliable(key)
       return {
         key,
         vantage,
         name,
-        states: this.#named.votesOf(process),
+        states: this.#named.votesOf(voter),
         reported,
         passive,
         counted,

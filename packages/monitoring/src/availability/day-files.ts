@@ -94,17 +94,17 @@ export class DayFiles {
   }
 
   /** The checksum of gzip finds damage. */
-  async #unpack<One>(
+  async #unpack<ParsedRow>(
     packed: Uint8Array | undefined,
     maxOctets: number,
     isWanted: ServiceChoice,
-    readLine: (line: string) => One | undefined,
-  ): Promise<readonly One[] | 'damaged'> {
+    readLine: (line: string) => ParsedRow | undefined,
+  ): Promise<readonly ParsedRow[] | 'damaged'> {
     if (packed === undefined) return []
     const { clock, compression } = this.#host
     const text = await compression.gunzip(packed, maxOctets).then(String, () => '')
     if (text === '') return 'damaged'
-    const rows = [] as One[]
+    const rows = [] as ParsedRow[]
     const slice = new TimeSlice(clock)
     for (const line of text.trimEnd().split('\n')) {
       if (!isWanted(serviceOfLine(line))) continue

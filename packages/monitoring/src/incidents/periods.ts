@@ -105,7 +105,7 @@ export function followPeriods(known: Periods, inputs: PeriodInputs): Required<Pe
 
 /** Cuts the periods at a time by which all had ended, although this server has not seen that. */
 export function endUnseen({ outages = [], unserved = [] }: Periods, latest: number): Periods {
-  const cut = <One extends IncidentPeriod>(periods: readonly One[]): readonly One[] =>
+  const cut = <Period extends IncidentPeriod>(periods: readonly Period[]): readonly Period[] =>
     periods
       .filter(({ seenAt }) => seenAt < latest)
       .map((period) => ((period.ended?.latest ?? latest) < latest ? period : end(period, { earliest: null, latest })))
@@ -114,7 +114,7 @@ export function endUnseen({ outages = [], unserved = [] }: Periods, latest: numb
 
 /** Notes that the ongoing periods have lasted until a time. A score shows the repair of an unreliable pool only minutes later. */
 export function markLasted({ outages, unserved }: Periods, lastedUntil: number): Periods {
-  const mark = <One extends IncidentPeriod & Pick<PoolOutage, 'isUnreliable'>>(period: One): One =>
+  const mark = <Period extends IncidentPeriod & Pick<PoolOutage, 'isUnreliable'>>(period: Period): Period =>
     isOngoing(period) && !period.isUnreliable && lastedUntil > (period.lastedUntil ?? period.seenAt)
       ? { ...period, lastedUntil }
       : period
@@ -191,13 +191,13 @@ function followUnserved(known: Unserved, { at, pool, recoveryOf }: PeriodInputs)
   return [...kept, ...fresh.map((period) => ({ ...period, seenAt: at }))]
 }
 
-function end<One extends IncidentPeriod>(period: One, { earliest, latest }: Bounds): One {
+function end<Period extends IncidentPeriod>(period: Period, { earliest, latest }: Bounds): Period {
   const from = period.began.latest!
   return { ...period, ended: { earliest: Math.max(from, earliest ?? from), latest: Math.max(from, latest!) } }
 }
 
 /** Drops the shortest ended periods beyond `PERIODS_MAX`. A pool may flap for weeks in one incident. */
-function dropShortest<One extends IncidentPeriod>(periods: readonly One[]): readonly One[] {
+function dropShortest<Period extends IncidentPeriod>(periods: readonly Period[]): readonly Period[] {
   if (periods.length <= PERIODS_MAX) return periods
   const lengthOf = ({ seenAt, ended }: IncidentPeriod): number => ended!.latest! - seenAt
   const over = periods.filter((period) => !isOngoing(period)).sort((a, b) => lengthOf(b) - lengthOf(a))

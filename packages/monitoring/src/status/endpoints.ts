@@ -79,7 +79,7 @@ function endpointBody(
     since: since === undefined ? null : formatTime(since),
     reason,
     latencyMs,
-    disagreeing: disagreeing.map((process) => ({ ...process, verdict: wordFor(process.verdict) })),
+    disagreeing: disagreeing.map((voter) => ({ ...voter, verdict: wordFor(voter.verdict) })),
     stabilitySeconds: Number.isFinite(stability) ? stability : null,
     override: override?.id ?? null,
   }

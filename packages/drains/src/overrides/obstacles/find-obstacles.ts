@@ -59,7 +59,7 @@ interface Reasons {
 /** The kinds of reason against a drain. */
 export type ObstacleKind = keyof Reasons
 /** A reason against a drain, of one of these kinds. */
-export type Obstacle<Kind extends ObstacleKind> = { [One in Kind]: Reasons[One] & { readonly kind: One } }[Kind]
+export type Obstacle<Kind extends ObstacleKind> = { [Key in Kind]: Reasons[Key] & { readonly kind: Key } }[Kind]
 
 /**
  * Says what stands against a drain. A plain drain warns of obstacles (H6), drills and deploys are refused for them (T7), and the
@@ -75,7 +75,7 @@ export function findObstacles<Kind extends ObstacleKind>(
   let { prediction, drained } = question
   const read = (): DrainedTarget => (drained ??= readDrainedTarget(fleet, target))
   const predict = (): DrainPrediction => (prediction ??= new DrainPrediction(fleet, target))
-  const finders: { readonly [One in ObstacleKind]: () => readonly Reasons[One][] } = {
+  const finders: { readonly [Key in ObstacleKind]: () => readonly Reasons[Key][] } = {
     unserved: () => predict().loss.unserved.map(describeUnserved),
     following: () =>
       predict().loss.following.map(({ name }) => ({

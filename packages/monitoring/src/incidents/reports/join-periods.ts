@@ -12,27 +12,27 @@ export interface RecordingServer {
 }
 
 /** A period in the record of one server. */
-export type RecordedPeriod<One extends IncidentPeriod> = One & RecordingServer
+export type RecordedPeriod<Period extends IncidentPeriod> = Period & RecordingServer
 
 /** One period as all servers have seen it. */
-export interface JoinedPeriod<One extends IncidentPeriod> {
-  readonly seen: readonly RecordedPeriod<One>[]
+export interface JoinedPeriod<Period extends IncidentPeriod> {
+  readonly seen: readonly RecordedPeriod<Period>[]
   readonly began: Bounds
   /** Null while it lasts. */
   readonly ended: Bounds | null
 }
 
 /** Joins the periods of several servers that are the same event. A server that has missed a part of it has wide bounds there. */
-export function joinPeriods<One extends IncidentPeriod>(
-  periods: readonly RecordedPeriod<One>[],
-): readonly JoinedPeriod<One>[] {
+export function joinPeriods<Period extends IncidentPeriod>(
+  periods: readonly RecordedPeriod<Period>[],
+): readonly JoinedPeriod<Period>[] {
   const spanOf = ({
     began,
     seenAt,
     ended,
     recordedUntil,
     isUnreliable,
-  }: RecordedPeriod<One> & Pick<PoolOutage, 'isUnreliable'>): [number, number] => {
+  }: RecordedPeriod<Period> & Pick<PoolOutage, 'isUnreliable'>): [number, number] => {
     // One server may see the end of a short period before another sees its start.
     const from = Math.max(began.earliest ?? began.latest!, began.latest! - APART_MS)
     if (ended === undefined) return [from, recordedUntil]
@@ -54,7 +54,9 @@ export function joinPeriods<One extends IncidentPeriod>(
 const APART_MS = 5000
 
 /** A server that came back after the verdict of another has not watched the beginning, however late it noticed the failure. */
-function widenLate<One extends IncidentPeriod>(group: readonly RecordedPeriod<One>[]): readonly RecordedPeriod<One>[] {
+function widenLate<Period extends IncidentPeriod>(
+  group: readonly RecordedPeriod<Period>[],
+): readonly RecordedPeriod<Period>[] {
   const firstAt = minOf(group.map(({ seenAt }) => seenAt))
   return group.map((period) =>
     period.awayUntil.some((time) => time > firstAt && time <= period.seenAt)

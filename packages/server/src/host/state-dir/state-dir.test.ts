@@ -184,7 +184,10 @@ describe('on a full disk', () => {
     expect(warning).toContain(tokenFile(dir))
     jest.spyOn(fs.promises, 'open').mockImplementation(async (file) => {
       fs.closeSync(fs.openSync(file as string, 'a'))
-      return { writeFile: async () => full(), close: async () => undefined } as unknown as fs.promises.FileHandle
+      return {
+        writeFile: async () => full(),
+        [Symbol.asyncDispose]: async () => undefined,
+      } as unknown as fs.promises.FileHandle
     })
     await expect(new StateFile(realDisk, join(dir, 'state.json')).save(() => ({}))).rejects.toThrow('ENOSPC')
     expect(readdirSync(dir)).toEqual(['server-id'])

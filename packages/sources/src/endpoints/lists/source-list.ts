@@ -136,7 +136,9 @@ export function remainsOf({ address, weight, isUnapproved }: ListedEndpoint): Li
 }
 
 /** The endpoints that are not on standby. */
-export function withoutStandby<One extends Pick<ListedEndpoint, 'standby'>>(endpoints: readonly One[]): readonly One[] {
+export function withoutStandby<Item extends Pick<ListedEndpoint, 'standby'>>(
+  endpoints: readonly Item[],
+): readonly Item[] {
   return endpoints.filter(({ standby }) => !standby)
 }
 
