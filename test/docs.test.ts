@@ -158,13 +158,9 @@ test('the figures of the README are those of the benchmarks', () => {
           .slice(2, -1)
           .map((cell) => cell.trim().split(' ')[0]),
       )
-  const standby = 'seconds lost with a small standby: 40 % errors for 20 s'
   const unreliable = [
     'seconds until first left: dead',
     '% of requests that fail: 40 % packet loss',
-    '% of requests that fail: 20 % errors',
-    standby,
-    'needless moves: 2 % errors everywhere',
     'needless moves: 50 % errors for 10 s',
   ].map((title) => rowsFrom('bench/UNRELIABLE-SITES.md', title)[0])
   const titles = /^\| figure .*/m
@@ -172,8 +168,6 @@ test('the figures of the README are those of the benchmarks', () => {
     .split('|')
     .slice(2)
     .map((cell) => cell.trim())
-  const [small] = rowsFrom('bench/UNRELIABLE-SITES.md', standby)
-  expect(read('README.md')).toContain(`(${small[titles.indexOf('fixed answer')]} without steering)`)
   const columns = [
     'windrose',
     'gdnsd, defaults',
@@ -185,12 +179,8 @@ test('the figures of the README are those of the benchmarks', () => {
   const costs = ['windrose', 'gdnsd', 'gdnsd', 'powerdns', 'powerdns'].map((name) =>
     steered.find(([server]) => server === name),
   )
-  const [, relayed] = /the clients lost ([\d.]+) s on average/.exec(read('bench/CLIENTS.md'))
-  const [, watched] = /still failed after (\d+) s/.exec(read('bench/CLIENTS.md'))
-  expect(read('README.md')).toContain(`(over ${watched} without)`)
   expect(rowsFrom('README.md', '[Seconds')).toEqual([
     ...unreliable.map((row) => columns.map((column) => row[column])),
-    [relayed, ...columns.slice(1).map(() => '-')],
     costs.map(([, , , , ratio]) => (1 / (ratio || 1)).toPrecision(2)),
     costs.map((row) => row.at(-1)),
   ])

@@ -7,30 +7,23 @@ import {
   largestMove,
   outagesOf,
   stagesOf,
-  WEIGHT_WORDS,
 } from '@windrose/messages'
 import { paint } from '@windrose/terminal'
 import { formatFirst } from '@windrose/text'
 
-/**
- * Formats an incident with one move for all its services: `site fra is down for web, api: timeout; up to 25 % of a service's recent queries
- * go to iad, sin`.
- */
+/** Formats an incident with one move for all its services: `site fra is down for web, api: timeout; clients are sent to iad, sin instead`. */
 export function formatIncidentLine(incident: IncidentBody): string {
   const moves = incident.services
     .flatMap((service) => largestMove({ services: [service] }) ?? [])
     .filter(({ moved }) => moved.length > 0)
   if (incident.upAt !== null || moves.length < 2) return formatIncident(incident)
-  // One figure cannot stand for clients that get another site and for clients that get none.
+  // One sentence cannot stand for clients that get another site and for clients that get none.
   if (new Set(moves.flatMap(({ moved }) => moved.map(({ to }) => to === null))).size > 1)
     return formatIncident(incident)
   const services = incident.services.map(({ weighted: _, ...service }) => service)
-  const { by } = largestMove(incident)!
-  const shares = moves.filter((move) => move.by === by).map(({ share }) => Math.round(share * 100))
-  const share = `${new Set(shares).size > 1 ? 'up to ' : ''}${shares.reduce((a, b) => Math.max(a, b))} %`
   const sites = [...new Set(moves.flatMap(({ moved }) => moved.flatMap(({ to }) => to ?? [])))]
-  const go = sites.length > 0 ? `go to ${sites.join(', ')}` : 'get no answer'
-  return `${formatIncident({ ...incident, services })}; ${share} of a service's ${WEIGHT_WORDS[by]} ${go}`
+  const outcome = sites.length > 0 ? `are sent to ${sites.join(', ')} instead` : 'get no answer'
+  return `${formatIncident({ ...incident, services })}; clients ${outcome}`
 }
 
 /** The command that prints the report of an incident. */

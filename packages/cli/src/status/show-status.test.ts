@@ -360,7 +360,7 @@ test('the line on a lost site shows once where the clients of all its services g
   }))
   const incident = { id: '1', site: 'ams', services, reason: 'timeout', downAt: NOW, upAt: null }
   expect(firstLines({ ...HEALTHY, incidents: [incident] })[0]).toBe(
-    "warn for 0 s: site ams is down for a, b, c: timeout; up to 25 % of a service's client networks go to sin, ord",
+    'warn for 0 s: site ams is down for a, b, c: timeout; clients are sent to sin, ord instead',
   )
 })
 

@@ -30,7 +30,7 @@ const endpointOptionsSchema = z
     weight: integerBetween(0, 65_535)
       .prefault(1)
       .describe(
-        "The endpoint's share of the clients, relative to the weights of the other endpoints. Weights split the clients only if the policy contains the step `weighted` or `consistent`. An endpoint with weight 0 is never in an answer.",
+        "The endpoint's share of the clients, relative to the weights of the other endpoints. If weights differ, each answer has one address, chosen by weight. If you ask for several addresses, weights only set their order. An endpoint with weight 0 is never in an answer.",
       ),
     standby: switchSchema
       .optional()
@@ -184,7 +184,7 @@ const serviceSchema = z.strictObject({
     .enum(['share', 'move_all'])
     .optional()
     .describe(
-      'How many clients a pool loses when it is below `panic`. With `share`, it keeps the share that its healthy endpoints can carry: with `panic: 0.5`, five of twelve endpoints keep five sixths of the clients. With `move_all`, it loses all clients. Between the tiers of `failover`, and below `min_healthy`, all clients always move. Default: `share`.',
+      'How many clients a pool loses when it is below `panic`. With `share`, it sheds clients in proportion: with `panic: 0.5` and a quarter of its endpoints up, it keeps half of its clients. With `move_all`, it loses all clients. All clients also leave at once if the next pool is a later tier of `failover`, or if the pool is below `min_healthy`. Default: `share`.',
     ),
   on_all_down: z
     .union([z.enum(['serve_all', 'nodata', 'servfail']), serviceReferenceSchema], {

@@ -59,7 +59,7 @@ const HELD = 0.9
 
 function doubtEstimate({ body, queriesAtMost = 0 }: ServiceMovement): readonly string[] {
   if (queriesAtMost <= body.moved + 0.001) return []
-  const how = 'the change splits clients whose queries are counted together, so population divides these queries'
+  const how = 'shares are estimated from population'
   return [`${body.service}: ${how}; up to ${formatWholePercent(queriesAtMost)} of recent queries may move`]
 }
 

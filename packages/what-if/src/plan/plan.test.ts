@@ -267,7 +267,9 @@ test('a move is called an estimate if the change splits the clients that queries
   expect(await planOf(pinned, { recent })).toMatchObject({
     moves: [{ service: 'web', by: 'population' }],
     knowsMoves: false,
-    notes: [expect.stringMatching(/^web: the change splits .* up to \d+ % of recent queries may move/)],
+    notes: [
+      expect.stringMatching(/^web: shares are estimated from population; up to \d+ % of recent queries may move/),
+    ],
   })
   const whatIf = { type: 'A', kill: [], drain: [], set: [], service: 'web', config: join(folder, 'new.yaml') } as const
   const simulated = await runSimulation({ compiled, recent, overrides: [], nowMs: 0 }, whatIf, CLOCK)
