@@ -8,7 +8,7 @@ import { join } from 'node:path'
 
 const load = (file) => import(`@windrose/monitoring/availability/${file}`)
 const { DayFiles, DAYS_KEPT } = await load('day-files')
-const { Days } = await load('days')
+const { AvailabilityDays } = await load('days')
 const { ShareRecorder } = await load('share-recorder')
 const { sumServices } = await load('sum-days')
 const { DAY_MS, MINUTE_MS } = await load('tally')
@@ -54,7 +54,7 @@ async function recordDay(files, draw) {
   const hurt = [...NAMES].map((service) => ({ service }))
   const incidents = { all: draw ? [{ id: 'fra-20260309T115000Z', site: 'fra', services: hurt, ...times }] : [] }
   const around = { clock: { wallMs: () => now }, incidents, teamOf: (name) => `team-${name.at(-1)}` }
-  const recorder = new ShareRecorder(new Days(files, console, realMachine.clock), around)
+  const recorder = new ShareRecorder(new AvailabilityDays(files, console, realMachine.clock), around)
   const services = new Map()
   const step = (elapsedMs) => {
     const changed = now === DAY || (draw && now % 10_000 === 0) ? NAMES : new Set()
@@ -96,7 +96,7 @@ async function report(files, days) {
     isWanted: () => true,
     aliases: new Map(),
   }
-  JSON.stringify(await sumServices(new Days(files, console, realMachine.clock), realMachine.clock, question))
+  JSON.stringify(await sumServices(new AvailabilityDays(files, console, realMachine.clock), realMachine.clock, question))
   clearInterval(timer)
   tick()
   return { ms: last - before, stallMs }
