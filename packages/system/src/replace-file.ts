@@ -36,8 +36,8 @@ export async function replaceFile(
 ): Promise<void> {
   const draft = draftOf(file)
   await rm(draft, { force: true })
-  await using handle = await open(draft, NEW_FILE, mode)
   try {
+    await using handle = await open(draft, NEW_FILE, mode)
     await write(handle)
     await handle.sync()
     signal?.throwIfAborted()

@@ -60,7 +60,7 @@ export const notifySchema = z
       ca_file: pathSchema
         .optional()
         .describe(
-          "A PEM file with CA certificates. For this receiver, the server trusts only these certificate authorities. Default: the authorities that Node.js trusts, plus those in the machine's CA bundle. The variable `SSL_CERT_FILE` can name another bundle. After a change of the bundle, restart the server.",
+          "A PEM file with CA certificates. For this receiver, the server trusts only these certificate authorities. Default: the authorities that Node.js trusts, plus those in the machine's CA bundle. As in OpenSSL, the variables `SSL_CERT_FILE` and `SSL_CERT_DIR` can name another bundle and another folder. After a change of the bundle, restart the server.",
         ),
       auth: z
         .strictObject({
