@@ -128,7 +128,7 @@ export class OriginLimits {
 
 /** The largest factor by which an interval grows. A slower pace would find a dead site too late. */
 export const SLOWDOWN_MAX = 4
-/** The most limited checks that a beat has room for. */
+/** The most rate-limited checks that one heartbeat of an agent lists. */
 export const LIMITED_CHECKS_MAX = 8
 const TRIAL_INTERVALS = 10
 const HOUR_MS = 3_600_000

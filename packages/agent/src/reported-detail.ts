@@ -112,7 +112,10 @@ export function reportDetail(
     : known
 }
 
-/** The detail of a front as that of one application behind it. Each has its own certificate, and can be slow by itself. */
+/**
+ * Returns the probe details of one application, from those of the proxy that it shares with others. Each application has its own
+ * certificate, and can be slow by itself.
+ */
 export function withOwnWarning(
   shared: TargetDetail | undefined,
   own: DetailState | undefined,

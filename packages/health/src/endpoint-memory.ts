@@ -78,7 +78,7 @@ export function isAlive({ verdict, passive }: EndpointMemory): boolean {
   return verdict === TargetState.up || passive === 'now'
 }
 
-/** Takes back the last fall of an endpoint that an operator works on. It gets a ramp, but comes no nearer to flapping. */
+/** Takes back that an endpoint has gone down, if an operator works on it. It gets a ramp, but comes no nearer to flapping. */
 export function withoutFall(memory: EndpointMemory, before: EndpointMemory): EndpointMemory {
   return { ...memory, falls: memory.falls - 1, flapsUntil: before.flapsUntil }
 }

@@ -27,7 +27,7 @@ export interface FalseVerdicts {
   readonly probes: number
 }
 
-/** Three places watch endpoints that all work, with the default check. Only probes lose packets. */
+/** Counts the false verdicts while three vantages watch endpoints that all work, with the default check. Only probes lose packets. */
 export async function countFalseVerdicts(trial: LossyTrial, hasDownAfter: boolean): Promise<FalseVerdicts> {
   const layout = { ...layoutOf(['ams', 'ord', 'sin'], { stores: ['cloud'], isSigned: false }), hasDownAfter }
   const history = beginHistory(1, layout, 0)

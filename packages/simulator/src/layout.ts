@@ -8,7 +8,7 @@ export interface NetworkMember {
   readonly site: string
 }
 
-/** What stands where. */
+/** The sites of a simulated fleet, and where its servers, agents and stores stand. */
 export interface FleetLayout {
   readonly sites: readonly string[]
   readonly servers: readonly NetworkMember[]
@@ -78,7 +78,7 @@ export function addressAt(layout: FleetLayout, site: string, subnet: number, hos
   return `10.${layout.sites.indexOf(site) + 1}.${subnet}.${host}`
 }
 
-/** Where a server answers queries, if the vantages check that. */
+/** Returns the address at which a server answers queries, if the vantages check that. */
 export function nameServerAddress(layout: FleetLayout, server: NetworkMember): string {
   return addressAt(layout, server.site, 254, 1 + layout.servers.findIndex(({ name }) => name === server.name))
 }

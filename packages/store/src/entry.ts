@@ -17,7 +17,7 @@ export interface EntryBody {
   readonly tail: Buffer | undefined
 }
 
-/** What a writer writes at each beat. */
+/** The heartbeat of a server or agent: the entry that it writes to the stores at regular times. */
 export interface Beat extends EntryVersion, EntryBody {
   /** Epoch milliseconds at which its process started. */
   readonly start: number

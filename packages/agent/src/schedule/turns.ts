@@ -1,13 +1,13 @@
 import { hash } from 'node:crypto'
 import { asksApplication, findFront, type ProbeTarget } from '@windrose/health'
 
-/** The position of a prober's place among all places that probe. */
+/** The position of a prober's vantage among all vantages that probe. */
 export interface Turn {
   readonly index: number
   readonly of: number
 }
 
-/** The turn of the only place that probes. */
+/** The position of a vantage that is the only one to probe. */
 export const ALONE: Turn = { index: 0, of: 1 }
 
 /**

@@ -34,5 +34,5 @@ export const WorkerCell = {
   batches: 16,
 } as const
 
-/** The number of words in `WorkerCell`. */
+/** The number of 32-bit cells that `WorkerCell` defines. */
 export const WORKER_CELLS = 17

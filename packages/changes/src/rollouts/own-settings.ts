@@ -64,7 +64,9 @@ export class OwnSettings {
   }
 }
 
-/** What a start serves in place of own files with this hash, because a rollout of them has not succeeded. */
+/**
+ * Reads the settings that a start serves instead of the server's own files with this hash, because a rollout of those has not succeeded.
+ */
 export function readOwnSettings(disk: Disk, stateDir: string, hash: string): RevisionFiles | undefined {
   const read = openStateFile(disk, stateDir, FILE).read()
   const kept = read !== undefined && 'content' in read ? readKept(read.content) : undefined

@@ -90,7 +90,7 @@ export function awaitsAgents(fleet: Fleet, { counting }: IndexedEndpoint): boole
     )
 }
 
-/** Why some targets fail: here, or else at another place that votes on them. */
+/** Returns why some targets fail their checks: at this server, or else at another vantage that votes on them. */
 export function findReason(fleet: Fleet, positions: readonly number[]): string | undefined {
   const { targets } = fleet.endpointIndex
   for (const { key, vantage } of fleet.voters()) {

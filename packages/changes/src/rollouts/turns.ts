@@ -1,7 +1,7 @@
 import { type RolloutLedger, runningRollout } from './ledger.ts'
 import type { RolloutOwner } from './owners.ts'
 
-/** An owner that waits at some server for its turn. */
+/** The platform or a team, while it waits at some server to begin a rollout. */
 export interface Waiter {
   /** Left out for the platform. */
   readonly team?: RolloutOwner

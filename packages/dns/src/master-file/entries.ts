@@ -11,7 +11,7 @@ export interface MasterFileEntry {
   readonly fault: SyntaxFault | undefined
 }
 
-/** A mistake in how words are written. */
+/** A syntax error in a master file, with its position. */
 export interface SyntaxFault {
   readonly line: number
   readonly column: number

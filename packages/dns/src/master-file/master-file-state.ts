@@ -41,7 +41,7 @@ export interface OpenFile {
   lines?: readonly string[]
 }
 
-/** A position in a file, as in words and faults. */
+/** A line and a column in a master file, as tokens and syntax errors have them. */
 export interface FileSpot {
   readonly line: number
   readonly column: number

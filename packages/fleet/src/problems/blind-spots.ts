@@ -5,7 +5,7 @@ import { isVoting, type Peer } from '../replication/peers.ts'
 import type { EndpointIndex, IndexedEndpoint } from '../table/endpoint-index.ts'
 import type { FoundProblem } from './problems.ts'
 
-/** What this server knows about endpoints without a vote. */
+/** The facts from which this server reports endpoints that nobody votes on. */
 export interface UnconfirmedFacts {
   readonly stale: readonly IndexedEndpoint[]
   /** The common results, by position of the target. */

@@ -13,7 +13,7 @@ import { findLimitedChecks } from './limited-checks.ts'
 import type { FoundProblem } from './problems.ts'
 import { THIS_SERVER } from './problems.ts'
 
-/** What the problems of the fleet need of the server's options. */
+/** The options of a server that are needed to find the problems of its fleet. */
 export interface ProblemOptions extends Pick<ReplicationOptions, 'stores' | 'namespace'> {
   /** A time that has certainly passed, in epoch milliseconds: a clock before it is wrong. */
   readonly notBefore?: number

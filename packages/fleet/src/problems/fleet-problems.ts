@@ -11,7 +11,7 @@ import type { SiteUse } from '../verdicts/capacity/load-sharing.ts'
 import { findDeniedAgents } from './denied-agents.ts'
 import { type FoundProblem, THIS_SERVER } from './problems.ts'
 
-/** What `findFleetProblems` knows of the stores and the other processes. */
+/** The state of the stores and of the other processes, as `findFleetProblems` reads it. */
 export interface FleetSituation {
   readonly stores: readonly Pick<Store, 'label' | 'link'>[]
   readonly namespace: string

@@ -23,7 +23,7 @@ export interface FleetProblem {
   readonly message: string
 }
 
-/** What a problem is about if no service, team, site, zone or other machine has it. */
+/** The subject of a problem that concerns this server itself, and no service, team, site, zone or other machine. */
 export const THIS_SERVER: About = { machine: '' }
 
 /** A problem as it is found. */

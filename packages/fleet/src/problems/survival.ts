@@ -17,7 +17,7 @@ import { stateOn } from '../table/endpoint-index.ts'
 import type { FleetView } from '../verdicts/fleet-view.ts'
 import type { Problems } from './problems.ts'
 
-/** What users would miss if a site were lost with everything in it. */
+/** The prediction of what users would miss if a site were lost with everything in it. */
 export interface SiteLoss {
   readonly site: string
   /** What users would miss, in sentences; empty if they would not notice the loss. */
@@ -153,7 +153,10 @@ function formatGap({ text, names }: Gap): string {
   return names === undefined ? text : `${text} ${formatFirst(names, NAMED)}`
 }
 
-/** What users would miss without any store. Each server then has only its own checks, and its own readings of sources. */
+/**
+ * Predicts the loss of all stores. What users would miss without any store. Each server then has only its own checks, and its own readings
+ * of sources.
+ */
 export function predictLossOfStores(fleet: Fleet, predictor: LossPredictor): Omit<SiteLoss, 'site'> {
   const { targets, list, endpoints, table } = fleet.endpointIndex
   if (targets.length > 0 && !fleet.prober.states(list).some(isUpState))

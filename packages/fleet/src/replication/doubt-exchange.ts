@@ -9,9 +9,9 @@ import { withTwins } from './twins/findings.ts'
 export type DoubtingProber = Pick<Prober, 'takeDoubts' | 'hearDoubts' | 'takeTurn'>
 
 /**
- * What probers tell each other for `down_after`, quick samples and manual failovers, in four fields of their beats. None changes a vote,
- * so a process that lies or does not know them only moves probes in time. An agent reads only servers, and hears of another agent's
- * doubt when a server shares it.
+ * Exchanges requests for extra probes between probers: for `down_after`, quick samples and manual failovers, in four fields of their
+ * heartbeats. None changes a vote, so a process that lies or does not know them only moves probes in time. An agent reads only servers, and
+ * hears of another agent's suspicion when a server shares it.
  *
  *   doubts     the ids of the targets that it has begun to doubt in the last beat. With `?` or `??` before it, it asks for samples
  *   compared   only of servers: the ids of the targets that need quick samples, because their clients have just moved

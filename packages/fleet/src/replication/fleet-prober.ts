@@ -1,7 +1,7 @@
 import type { Prober } from '@windrose/agent'
 import type { DoubtingProber } from './doubt-exchange.ts'
 
-/** What the fleet needs of this server's prober, which may run in another thread. */
+/** The methods of this server's prober that the fleet calls. The prober may run in another thread. */
 export type FleetProber = Pick<
   Prober,
   'setTargets' | 'states' | 'detail' | 'unreliable' | 'isCut' | 'revision' | 'memory' | 'stop' | 'stats'

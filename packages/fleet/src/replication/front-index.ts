@@ -1,8 +1,8 @@
 import { findFront, type ProbeTarget } from '@windrose/health'
 
 /**
- * The fronts among the targets of a server, with their applications. A process that lacks the target of an application, as while a
- * service is being added, votes on it by its front. Otherwise one broken path could decide alone meanwhile.
+ * Finds the applications behind each front, which is the target of a proxy that several services share. A process that lacks the target of
+ * an application, as while a service is being added, votes on it by its front. Otherwise one broken path could decide alone meanwhile.
  */
 export class FrontIndex {
   #targets: readonly ProbeTarget[] = []

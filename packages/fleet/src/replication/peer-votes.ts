@@ -7,7 +7,7 @@ import { VotesReader } from './keyed/keyed-votes.ts'
 import { type TwinsOf, withTwins } from './twins/findings.ts'
 import { NO_TWINS, type TwinIds } from './twins/twin-targets.ts'
 
-/** The results in a beat. */
+/** The check results that one heartbeat of a server or agent carries. */
 export interface BeatResults {
   /** This server's common list when the beat was read. */
   readonly list: TargetList
@@ -121,7 +121,10 @@ export function passiveTargetsOf(votes: ProcessVotes): ReadonlySet<string> {
   return new Set(withTwins([...declared.passive, ...keyed.passive], borrowersIn(votes)))
 }
 
-/** The targets of this server for which the vote of a process on a twin or a front counts, by the id of that one. */
+/**
+ * Returns a lookup from the id of a twin or a front to this server's targets for which a process's vote on it counts. A twin differs only
+ * in its timing, and a front is a shared proxy.
+ */
 export function borrowersIn(votes: ProcessVotes): TwinsOf {
   const lacksState = (id: string): boolean => stateOf(votes, id) === TargetState.none
   return (lender) => [

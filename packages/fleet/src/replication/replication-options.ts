@@ -3,7 +3,7 @@ import type { Store, StoreProblem } from '@windrose/store'
 import type { Clock, FleetKeys, Log } from '@windrose/system'
 import type { QueryRates } from './entries/server-body.ts'
 
-/** Who this server is in its fleet, and how it reaches the others. */
+/** The identity of this server in its fleet, and the stores through which it reaches the others. */
 export interface ReplicationOptions {
   readonly self: { readonly vantage: string; readonly name: string }
   /** The version of windrose. */

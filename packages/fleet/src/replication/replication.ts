@@ -8,7 +8,7 @@ import { PeerUptimes } from './instructions/peer-uptimes.ts'
 import { Peers } from './peers.ts'
 import type { ReplicationOptions } from './replication-options.ts'
 
-/** What the state file has of replication. */
+/** The part of the state file that belongs to replication. */
 export interface SavedReplication {
   readonly exchange?: ReplicatorMemory | undefined
   readonly zones?: unknown

@@ -5,8 +5,8 @@ import type { EndpointIndex } from './endpoint-index.ts'
 type Endpoints = EndpointIndex['configuration']['endpoints']
 
 /**
- * What servers compare of a cell: its verdict, drained, forced, and one bit that qualifies an endpoint that is not up. A flapping
- * one always has that bit. Servers compare these numbers during an upgrade too, so they must not change.
+ * Returns the bits of an endpoint's health that servers compare: its verdict, drained, forced, and one bit that qualifies an endpoint that
+ * is not up. A flapping one always has that bit. Servers compare these numbers during an upgrade too, so they must not change.
  */
 export function comparedBits(cell: EndpointHealth): number {
   const isQualified =

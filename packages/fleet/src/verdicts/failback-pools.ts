@@ -90,8 +90,8 @@ function isPassedOver(service: Service, position: number, family: Family, endpoi
 }
 
 /**
- * What each kind of client gets that prefers the pool at `position`, and the part of it that is from later tiers. `on_all_down` is
- * left out, because a last resort is no tier. So are the clients for which the pool is in the last tier, and those that a
+ * Lists the answers of each kind of client that prefers the pool at `position`, and the part of them that is from later tiers.
+ * `on_all_down` is left out, because a last resort is no tier. So are the clients for which the pool is in the last tier, and those that a
  * partial drain moves anyway.
  */
 export function answersByTier(

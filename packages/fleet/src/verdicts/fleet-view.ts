@@ -12,7 +12,7 @@ import type { FleetVotes, Voter } from '../votes/vote-counter.ts'
 import type { LoadSharing } from './capacity/load-sharing.ts'
 import type { Verdicts } from './verdicts.ts'
 
-/** What replication, votes and verdicts know after a step. Reports and problems read the fleet through this. */
+/** A read-only view of replication, votes and verdicts after a step. Reports and problems read the fleet through this. */
 export interface FleetView {
   readonly clock: Clocks
   readonly endpointIndex: EndpointIndex

@@ -19,7 +19,7 @@ import { type Contact, hearsMost, lacksContact, steadyMs, votingMs } from '../vo
 import { type FailedPool, findFailedPools } from './failback-pools.ts'
 import type { HealthRecords } from './records/records.ts'
 
-/** What this server knows of the others at one step. */
+/** The state of the fleet at one step, from which manual failback decides. */
 export interface FailbackSituation extends Moment {
   readonly endpointIndex: EndpointIndex
   readonly peers: readonly Peer[]

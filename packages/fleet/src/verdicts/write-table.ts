@@ -28,7 +28,7 @@ export interface VerdictInputs extends StepVotes, Moment {
   readonly planned: readonly Override[]
 }
 
-/** What is known of one endpoint besides the present votes. */
+/** The record and the overrides of one endpoint, which give its health together with the present votes. */
 export interface EndpointFacts {
   readonly record: EndpointRecord
   readonly override: Override | undefined

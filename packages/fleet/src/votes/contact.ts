@@ -56,7 +56,7 @@ interface VantageCounts {
   readonly witnesses: number
 }
 
-/** What `nextContact` computes a server's contact from. */
+/** The facts from which `nextContact` computes how well a server is in contact with its fleet. */
 export interface ContactFacts extends Moment {
   readonly vantage: string
   readonly sites: readonly { readonly name: string }[]

@@ -2,7 +2,7 @@ import { isUpState, mayVote, type ProbeTarget, reachesFamily, type TargetDetail,
 import { countVantages } from './contact.ts'
 
 /**
- * What one process says about a target of a check with `vantages` (C9):
+ * The stance of one server or agent on a target of a check with `vantages` (C9):
  *
  *   reaches    it sees the target up
  *   fails      it sees the target down, or has never reached it

@@ -14,11 +14,11 @@ import { BEAT_MS, Memo } from '@windrose/system'
 import { stanceOf } from './named-tally.ts'
 
 interface Process extends Vote {
-  /** This server has none. */
+  /** The writer key of the server or agent. Undefined for this server. */
   readonly key: string | undefined
 }
 
-/** What a step knows besides the states. */
+/** The details, verdicts and time that counting the votes needs besides the reported states. */
 export interface VoteEvidence {
   readonly targets: readonly ProbeTarget[]
   readonly detailsOf: (key: string | undefined) => DetailLookup
@@ -48,11 +48,12 @@ interface Unreached {
 }
 
 /**
- * Counts the votes on checks with `vantages` (C9). A prober reports no state for an address that it has never reached, only that the
- * probe has failed. Only here does that become a vote, so an address that nobody reaches stays a spare.
+ * Counts the votes on checks with `vantages` (C9). If one of those vantages reaches an address and another never has, the latter counts as
+ * voting "down". A prober itself reports no state for an address that it has never reached, only that the probe has failed. So an
+ * address that nobody reaches, such as that of a machine which is not installed yet, gets no verdict.
  *
  * The vantages reach a starting machine one after the other. So each gets the time for another probe, and meanwhile a new endpoint
- * has no verdict: "up" could send clients to a closed firewall, and "down" would be a fall of its pool.
+ * has no verdict: "up" could send clients to a closed firewall, and "down" would count as an outage of its pool.
  */
 export class NamedVantages {
   #targets: readonly ProbeTarget[] = []
@@ -112,6 +113,7 @@ const VOTES = new Memo<Uint8Array>()
 const COUNTED = new Memo<CountedVotes>()
 const NOWHERE = new Uint32Array()
 
+/** Finds the targets that one process fails to reach while another reaches them, and decides which of them count as "down" by now. */
 function findUnreached(
   { key, vantage, states }: Process,
   all: readonly Process[],
@@ -135,7 +137,7 @@ function findUnreached(
     if (detail === undefined ? !willProbe : !fails) continue
     const from = before?.since.get(id) ?? now
     const lateMs = now - from - secondResultMs(check)
-    // The time begins after a trial. A fall before the abort would page, and would outlast it with manual failback.
+    // The wait begins after the trial of a rollout. An outage before its abort would page, and would outlast it with manual failback.
     since.set(id, hasTrial && lateMs < 0 ? now : from)
     if (fails && (lateMs >= 0 || isAllDown(verdictsOn(i)))) against.push(i)
     else if (lateMs < DETAILS_MS) awaited.push(i)

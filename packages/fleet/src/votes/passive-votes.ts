@@ -11,7 +11,7 @@ import {
 import { NO_MARKS } from '../replication/entries/passive-marks.ts'
 import { type IndexedEndpoint, stateOn } from '../table/endpoint-index.ts'
 
-/** A vote with the marks of passive targets. A process votes "down" on such a target, and marks it. */
+/** The votes of one process, with the targets that it finds passive. It votes "down" on such a target, and lists it. */
 export interface MarkedVote extends Vote {
   /** The ids of the marked targets. */
   readonly passive: ReadonlySet<string>
@@ -38,7 +38,7 @@ export function countMarks(
   return views.map((states) => new Set(ids.filter((_, i) => isUpState(states[i]!))))
 }
 
-/** The positions of the targets that have gained or lost their mark between two results of `countMarks`. */
+/** Returns the positions of the targets that have become passive, or ceased to be, between two results of `countMarks`. */
 export function findRemarked(
   before: readonly ReadonlySet<string>[],
   after: readonly ReadonlySet<string>[],

@@ -26,7 +26,7 @@ interface Process {
   readonly states: Uint8Array
 }
 
-/** What the vantages say of a target that some of them have reached, and others have not. */
+/** The vantages that have reached a target, and those that have not, if they disagree. */
 export interface TargetReach {
   readonly reached: readonly string[]
   /** Every probe from there has failed. Sorted. */

@@ -86,7 +86,7 @@ export const RENEWALS_PER_SECOND = 20
 
 /** With `down_after`: the least time by which a probe must exceed the usual duration to start further ones. */
 export const OVERDUE_MIN_MS = 100
-/** With `down_after`: the least time between the starts of probes that follow up a doubt. */
+/** With `down_after`: the least time between the starts of the extra probes that follow a failure. */
 export const FOLLOW_UP_MS = 100
 
 /** The settings that all types of check have. */

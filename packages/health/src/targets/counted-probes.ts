@@ -9,5 +9,5 @@ export interface CountedProbes {
   readonly passed: readonly string[]
 }
 
-/** The most entries of each list, which must fit into a beat. Further targets count by their states. */
+/** The most entries of each list of counted probes, which must fit into a heartbeat. Further targets count by their states. */
 export const COUNTED_MAX: Readonly<Record<keyof CountedProbes, number>> = { failed: 4000, passed: 500 }

@@ -6,7 +6,7 @@ import { type FailureScore, isSuspect } from '../failure-score.ts'
  */
 export type EarlyScores = Readonly<Record<string, number>>
 
-/** The most early scores, which must fit into a beat. Further targets count by their details. */
+/** The most early scores that a heartbeat carries. Further targets count by their details. */
 export const EARLY_MAX = 1000
 
 /** The entry of a target in `EarlyScores`. It stays after a confirmation, so that no server sees a gap until the details arrive. */
@@ -14,8 +14,11 @@ export function earlyScoreOf(score: FailureScore | undefined): number | undefine
   return score?.earlyPercent ?? (score?.isQuick && isSuspect(score) ? 0 : undefined)
 }
 
-/** The prefix of an id in a doubt that asks only for quick samples. */
+/** The prefix of a target's id by which a prober asks the others only for quick samples. */
 export const SUSPICION = '?'
 
-/** The prefix of an id in a doubt about a target that has failed more than once, with successes in between. It asks for more samples. */
+/**
+ * The prefix of a target's id by which a prober asks the others for more samples, because it has failed more than once, with successes in
+ * between.
+ */
 export const PATTERN = '??'

@@ -19,7 +19,7 @@ export function findFront(target: ProbeTarget): ProbeTarget | undefined {
   )
 }
 
-/** The targets that cost probes: a front stands for all its applications. */
+/** Lists the targets that are really probed. Applications behind one shared proxy are replaced by its target, the front. */
 export function listProbedTargets(targets: readonly ProbeTarget[]): readonly ProbeTarget[] {
   const probed = targets.map((target) => findFront(target) ?? target)
   return [...new Map(probed.map((target) => [target.id, target])).values()]

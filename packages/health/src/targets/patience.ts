@@ -20,7 +20,7 @@ export function findPredecessors(
   )
 }
 
-/** Whether a check is the `earlier` one of its twin, made more patient. */
+/** Whether a check that differs from `earlier` only in its timing is at least as slow to call a target down. */
 export function isAsPatient(check: Check, earlier: Check): boolean {
   const { timeoutMs, intervalMs, fastIntervalMs = intervalMs, fall, tolerant = 1, downAfterMs } = check
   return (

@@ -7,16 +7,16 @@ export type SampleCount = readonly [samples: number, failures: number]
  */
 export type SampleCounts = Readonly<Record<string, SampleCount>>
 
-/** The most sample counts, which must fit into a beat. Further targets count by their counted probes. */
+/** The most sample counts that a heartbeat carries. Further targets count by their counted probes. */
 export const SAMPLED_MAX = 500
 
-/** The prefix of an id in a doubt by which a server asks for the samples of a comparison. */
+/** The prefix of a target's id by which a server asks probers for the samples that compare it with a substitute. */
 export const COMPARISON = '!'
 
-/** The prefix of an id in a doubt by which a server says that a manual failover waits for the results of a target. */
+/** The prefix of a target's id by which a server tells probers that a manual failover waits for its results. */
 export const AWAITED = '>'
 
-/** The most awaited targets, which must fit into a beat. Further failovers wait for the regular probes. */
+/** The most awaited targets that a heartbeat carries. Further failovers wait for the regular probes. */
 export const AWAITED_MAX = 500
 
 /** The failures of all targets together. A process sends its beat at once if this changes. Samples that pass wait for the next one. */

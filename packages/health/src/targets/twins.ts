@@ -6,7 +6,7 @@ import { definitionText, type ProbeTarget } from './probe-target.ts'
  * because one configuration may have both. But where a process has only one of them, its results are evidence about the other.
  */
 
-/** A text that is equal for the checks of twins. */
+/** Returns a key that is equal for checks which differ only in their timing. */
 export function probeText(check: Check): string {
   return PROBES.getOrInsertComputed(check, () => definitionText({ ...check, ...NO_TIMING }))
 }
@@ -16,7 +16,9 @@ export function timingText(check: Check): string {
   return JSON.stringify([check.name, ...TIMING_KEYS.map((key) => check[key])])
 }
 
-/** Finds an earlier twin for each new target that has one, by the id of the new one. A check of the same name comes first. */
+/**
+ * Finds for each new target an earlier one that differs only in its timing, by the id of the new one. A check of the same name comes first.
+ */
 export function findTwins(
   before: readonly ProbeTarget[],
   after: readonly ProbeTarget[],

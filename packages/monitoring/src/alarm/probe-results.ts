@@ -11,7 +11,7 @@ import {
   unmarked,
 } from '@windrose/health'
 
-/** What one connected server or agent reports, by position of the target. */
+/** The probe results of one connected server or agent, by position of the target. */
 export interface VoterReport {
   readonly vantage: string
   readonly states: Uint8Array

@@ -4,7 +4,7 @@ import { type Decision, type Endpoint, type Family, isAllDown, type Service } fr
 import { byView, type CountedDecision, listDecisions, sharesOfAnswers } from './decisions.ts'
 import type { AddressFault, ProbeResults } from './probe-results.ts'
 
-/** What the clients of a service get that have one family, fence and view. */
+/** The answer of a service to one group of clients, and whether it works. A group has one family, fence and view. */
 export interface GroupReading {
   readonly family: Family
   readonly area: string | undefined

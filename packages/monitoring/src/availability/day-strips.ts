@@ -3,7 +3,7 @@ import type { ServiceChoice } from '@windrose/core'
 import type { AvailabilityDays, Gaps } from './days.ts'
 import { addTotals, createTotals, DAY_MS, startOfDay, type Totals, toTotalsBody } from './tally.ts'
 
-/** How far a strip, and a report by default, looks back. */
+/** How far back the dashboard's strip of days goes, and by default a report of availability. */
 export const DEFAULT_RANGE_MS: number = 30 * DAY_MS
 const CACHED_MAX = 500
 

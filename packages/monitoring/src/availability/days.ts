@@ -23,7 +23,7 @@ interface OpenDay {
 /** Combines the rows of one service with those of another server. Undefined if they stay as they are. */
 type Combine = (own: readonly BlockRow[], other: readonly BlockRow[]) => readonly BlockRow[] | undefined
 
-/** What a reader has not got. */
+/** Notes on the data that is missing from a report of availability. */
 export interface Gaps {
   readonly notes: readonly string[]
   /** Whether the disk has failed, so a later read may find more. */

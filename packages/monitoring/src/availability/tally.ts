@@ -15,7 +15,7 @@ export interface Totals extends Measured {
   lastResortMs: number
 }
 
-/** What was counted for one service in some time. */
+/** The availability that was measured for one service in one period. */
 export interface AvailabilityTally extends Totals {
   /** What each site would have lost without steering. */
   readonly sites: Map<string, Measured>

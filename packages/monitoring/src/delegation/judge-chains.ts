@@ -54,7 +54,7 @@ function isBroken({ before, after }: ChainRisk, apex: Name, ds: readonly Uint8Ar
   return now > 0 && after.ds !== undefined && after.ds.length > 0 && trustedUntil(after.ds, apex, after.keys) === 0
 }
 
-/** Why a change is refused, with the option that allows it; undefined if it breaks no chain. */
+/** Returns why a change that breaks a DNSSEC chain is refused, with the option that allows it; undefined if it breaks none. */
 export function refuseBrokenChain(chains: readonly PlannedChainBody[], option: string): string | undefined {
   const [first, ...others] = chains.filter(({ outcome }) => outcome === 'breaks')
   if (first === undefined) return undefined

@@ -9,7 +9,7 @@ import { hostsIn, resolveHost } from './find-parent.ts'
 import type { Delegation } from './read-delegation.ts'
 
 /**
- * What the records of the parent mean for resolvers.
+ * The state of a zone's delegation, as resolvers find it in the parent zone.
  *
  *   sound       they lead to the zone's name servers
  *   broken      they do, but the chain of trust is broken

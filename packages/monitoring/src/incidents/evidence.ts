@@ -45,7 +45,7 @@ export function incidentEndpoints({ endpointIndex }: Fleet, { site, services }: 
   )
 }
 
-/** The places that vote, if they are half of the known places or fewer; otherwise empty. */
+/** Lists the vantages that vote, if they are half of the known ones or fewer; otherwise none. */
 export function findIsolatedPlaces(fleet: Fleet): readonly string[] {
   const places = [...fleet.votes.vantages.keys()].sort()
   return areMostWitnesses(places, fleet.contact) ? [] : places

@@ -55,7 +55,7 @@ export interface HurtService extends Periods {
 /** Why an incident has ended for a service that nobody has seen recover. */
 export type EndWithoutRecovery = NonNullable<IncidentBody['services'][number]['endedAs']>
 
-/** What shares of clients are weighted by. */
+/** The units in which shares of clients are counted. */
 export type ClientWeight = 'queries' | 'population' | 'networks'
 
 /** The share of a service's clients that has gone to one site. */

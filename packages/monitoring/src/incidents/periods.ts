@@ -19,7 +19,7 @@ export interface IncidentPeriod {
   readonly lastedUntil?: number
 }
 
-/** Why something has failed. */
+/** The reason for the failure of a pool. */
 export interface Cause {
   readonly reason: string
   /** Whether the reason only names another place, whose own reason has not arrived yet. A stored record may lack it. */
@@ -63,7 +63,7 @@ export interface Periods {
   readonly periodsLeftOut?: number
 }
 
-/** What a pool suffers at one moment. */
+/** The failure of a pool at one moment, with its cause. */
 export interface PoolHarm {
   /** By the present results. Undefined if the pool works, and is avoided only because it flaps. */
   readonly failure: 'partial' | 'down' | undefined
@@ -84,7 +84,7 @@ export interface PoolHarm {
   readonly ttlMs: number
 }
 
-/** What `followPeriods` knows of one service at one moment. */
+/** The state of one service at one moment, as `followPeriods` reads it. */
 export interface PeriodInputs {
   readonly at: number
   /** Undefined if the pool is not avoided. */

@@ -14,7 +14,7 @@ import type {
 import { incidentId } from './incident.ts'
 import { type Bounds, endUnseen, followPeriods, type PoolHarm } from './periods.ts'
 
-/** What a server knows at one moment. Times are epoch milliseconds. */
+/** The facts from which incidents begin, grow and end at one moment. Times are epoch milliseconds. */
 export interface IncidentInputs {
   readonly at: number
   /** Pools that have failed or flap, and those of clients without a healthy address. */

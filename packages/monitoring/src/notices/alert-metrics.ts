@@ -3,7 +3,7 @@ import type { Metric, Server } from '@windrose/core'
 import type { IncidentTracker } from '../incidents/incident-tracker.ts'
 import { harmsOf } from './harms.ts'
 
-/** What receivers hear of besides the problems, so that the rules for Prometheus can alert on the same. */
+/** Metrics for the alerts that are not problems, so that rules for Prometheus can alert on the same as receivers hear of. */
 export const ALERT_METRICS: readonly Metric<{ readonly server: Server; readonly incidents: IncidentTracker }>[] = [
   {
     name: 'windrose_site_down',

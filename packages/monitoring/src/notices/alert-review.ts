@@ -4,7 +4,7 @@ import { type NoticeSender, RANK_MS } from './send-now.ts'
 import type { OpenAlert, SentNotice } from './sent-notices.ts'
 import type { ClaimedHarms } from './waits/claimed-harms.ts'
 
-/** What a server knows about the harms of one topic. */
+/** The failures under one topic of notices, as this server and the others see them. */
 export interface TopicState {
   /** The keys of the harms that are present here, or that flap. */
   readonly here: readonly string[]

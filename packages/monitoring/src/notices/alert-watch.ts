@@ -13,7 +13,7 @@ import type { Grounds, NoticeSender } from './send-now.ts'
 import { describeSender } from './sender.ts'
 import type { SentNotice } from './sent-notices.ts'
 
-/** What this server knows about itself and its alerts, beside their harm. */
+/** Tracks the state of this server as a sender, and the evidence for each of its alerts. */
 export class AlertWatch {
   readonly #fleet: Fleet
   readonly #server: string

@@ -15,7 +15,10 @@ interface AlertsContext {
   readonly describe: (keys: ReadonlySet<string>) => string | undefined
 }
 
-/** What a notice does to the alerts of its topic, each with a text about its own harms. The ledger gets those that are `recorded`. */
+/**
+ * Composes the alerts that a notice triggers and resolves, each with a text about its own failures. The ledger gets those that are
+ * `recorded`.
+ */
 export function composeAlerts(
   { status, update, text }: Notice,
   { last, news, tickets, repeated, ending, describe }: AlertsContext,

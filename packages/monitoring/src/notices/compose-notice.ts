@@ -33,7 +33,7 @@ export interface NoticedHarm extends Pick<Harm, 'kind' | 'service' | 'clients'> 
   readonly isFlapping: boolean
 }
 
-/** What `composeNotice` needs besides the alert. */
+/** The facts that `composeNotice` needs besides the alert. */
 export interface NoticeContext extends Pick<Notice, 'seenFrom' | 'link' | 'update' | 'severity' | 'harms'> {
   /** The present answer of the dashboard to whether users are affected. */
   readonly headline: () => Pick<Headline, 'isHurt' | 'heading'>

@@ -35,7 +35,7 @@ export interface Delivery {
   readonly sharing: PageSharing | undefined
 }
 
-/** What a notifier takes from other features, and gives to them. */
+/** The functions through which the notifier reads other features, and reports to them. */
 export interface Reporting {
   /** With a team, it speaks only of that team's services. */
   readonly headline: (team: string | undefined) => ReturnType<NoticeContext['headline']>

@@ -2,7 +2,7 @@ import { KINDS } from '@windrose/api'
 import { formatFirst, formatList } from '@windrose/text'
 import type { Alert, Finding } from './alert.ts'
 
-/** What a notice says about an alert without a real incident. */
+/** Composes the text of a notice about an alert that has no real incident. */
 export function describeFindings(alert: Required<Alert>, titleOf: (site: string) => string): string {
   const { kind, subject, incident, findings } = alert
   const title = titleOf(subject)

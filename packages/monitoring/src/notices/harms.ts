@@ -6,7 +6,7 @@ import { type IncidentPeriod, isOngoing } from '../incidents/periods.ts'
 /** The worst first. A pool that is `down` is also `partial`, so that its recovery, one endpoint after the other, is no news. */
 export const HARM_KINDS = ['no_address', 'down', 'partial'] as const
 
-/** One thing in an incident that people must be told. */
+/** One failure within an incident that people must be told of, such as a pool that is down. */
 export interface Harm {
   /** The same on all servers. It is short, because each notice records the keys of thousands of services. */
   readonly key: string

@@ -5,7 +5,7 @@ import { NAME_LENGTH } from './receivers/receivers.ts'
 import { readSentNotices, type SentNotice, type SentNotices } from './sent-notices.ts'
 
 /**
- * What any server has sent to each receiver, or has tried to. A key is `RECEIVER/TOPIC`.
+ * The fleet's shared record of the notices that any server has sent to each receiver, or has tried to. A key is `RECEIVER/TOPIC`.
  *
  * An attempt has an entry of its own, `RECEIVER/attempt:UPDATE:TOPIC`, which only an end replaces. So it outlives a lost response, and a
  * later notice from the other side of a split (A7).

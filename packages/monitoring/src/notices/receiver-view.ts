@@ -16,7 +16,7 @@ interface Told {
   readonly sent: SentNotice | undefined
 }
 
-/** What a receiver gets of the alert about a site. */
+/** Narrows the alert about a site to what concerns one receiver. */
 export function receiverViewOf(
   target: NotifyTarget,
   alert: Alert | undefined,

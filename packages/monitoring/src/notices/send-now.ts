@@ -1,7 +1,10 @@
 import { type Contact, lacksContact } from '@windrose/fleet'
 import { type LivedTime, maxOf } from '@windrose/system'
 
-/** What a server knows about itself. All times in this file are in milliseconds since it started (LivedClock). */
+/**
+ * The state of this server that decides whether it may send a notice. All times in this file are in milliseconds since it started
+ * (LivedClock).
+ */
 export interface NoticeSender {
   readonly now: LivedTime
   readonly contact: Pick<Contact, 'phase' | 'awaitsPeers' | 'lastCut' | 'votingSince'>
@@ -15,7 +18,7 @@ export interface NoticeSender {
   readonly recoveryMs: number
 }
 
-/** What one receiver lacks of one alert. */
+/** The news about one alert that one receiver has not got yet. */
 export interface NoticeDraft {
   /** The alert says that this server fails its connectivity test. */
   readonly isAboutSender: boolean
@@ -28,7 +31,7 @@ export interface NoticeDraft {
   readonly needsRepetition: boolean
 }
 
-/** Harm that a receiver has not been told yet. */
+/** A failure that a receiver has not been told of yet. */
 export interface NewHarm {
   readonly kind: 'harm'
   readonly since: number
@@ -41,7 +44,7 @@ export interface NewHarm {
   readonly grounds: Grounds
 }
 
-/** Why a server believes in new harm. */
+/** The evidence on which a server believes in a new failure. */
 export interface Grounds {
   /**
    *   agreed     most places see it, or no place contradicts it
@@ -93,7 +96,10 @@ export function sendNow(draft: NoticeDraft, sender: NoticeSender): Sending | und
   return { isNews: true, seenFrom: speaksForItself ? [sender.vantage] : grounds.seenFrom }
 }
 
-/** When the last doubt about new harm ends. Each doubt gives a time, and none can hold a page beyond its deadline. */
+/**
+ * Returns the earliest time to page a new failure: when each reason to suspect a false alarm has expired. None can hold a page beyond its
+ * deadline.
+ */
 export function whenSure({ kind, isRecalled, removedAt }: Grounds, { contact, recoveryMs }: NoticeSender): number {
   const { lastCut, votingSince } = contact
   return Math.max(

@@ -3,7 +3,7 @@ import { type ProbeTarget, turnMs } from '@windrose/health'
 import { BEAT_MS, Memo, SILENCE_MS } from '@windrose/system'
 import { DEADLINE_MS, type NoticeSender } from './send-now.ts'
 
-/** What this server knows about itself as a sender of notices. `server` is its name: `vantage/name`. */
+/** Describes this server as a sender of notices. `server` is its name: `vantage/name`. */
 export function describeSender(fleet: Fleet, server: string): NoticeSender {
   const { peers, prober, contact, clock, endpointIndex } = fleet
   const others = peers.filter(({ kind }) => kind === 'server')

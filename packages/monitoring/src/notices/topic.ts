@@ -16,7 +16,7 @@ export function noticeStatusOf({ upAt }: Incident): Notice['status'] {
   return upAt === undefined ? 'down' : 'up'
 }
 
-/** What a `Topic` needs to know at one moment. */
+/** The facts that a `Topic` reads at one moment. */
 export interface TopicMoment extends SharingMoment {
   /** Milliseconds of LivedClock, as all times of a topic. */
   readonly now: LivedTime

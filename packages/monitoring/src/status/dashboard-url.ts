@@ -6,7 +6,7 @@ import * as z from 'zod'
 
 type Control = Configuration['control']
 
-/** Where people open the dashboard of this server, without a slash at the end. On a loopback address only its own machine can. */
+/** Returns the URL of this server's dashboard, without a slash at the end. On a loopback address only its own machine can open it. */
 export function dashboardUrl({ url, listen, tls }: Control): string {
   const own = `${tls === undefined ? 'http' : 'https'}://${formatListenAddress(listen.at(-1)!)}`
   return url?.replace(/\/+$/, '') ?? own
@@ -19,7 +19,7 @@ export function openDashboardUrl(control: Control): string | null {
   return control.url === undefined && (isLoopbackAddress(address) || isUnspecified) ? null : dashboardUrl(control)
 }
 
-/** Where people open the dashboard of each other server, and the addresses on which it answers queries. */
+/** The URL of each other server's dashboard, and the addresses on which it answers queries. */
 export type Dashboards = SharedPart<{ readonly url: string | null } & DnsAddresses>
 
 interface DnsAddresses {

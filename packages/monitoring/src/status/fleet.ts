@@ -14,12 +14,12 @@ import { isUpState, TargetState } from '@windrose/health'
 import { Memo } from '@windrose/system'
 import { type Dashboards, openDashboardUrl } from './dashboard-url.ts'
 
-/** What users would miss without each site, and without all stores, when servers use only their own checks. */
+/** Predicts what users would miss without each site, and without all stores, when servers use only their own checks. */
 export function lossBodies(server: Server): StatusBody['losses'] {
   return predictOnce(server, LOSSES, (predictor) => listLosses(server, predictor))
 }
 
-/** Why users would notice the loss of each site, with the names of all services. */
+/** Lists why users would notice the loss of each site, with the names of all services. */
 export function listGaps(server: Server): ReturnType<typeof findGaps> {
   return predictOnce(server, GAPS, (predictor) => findGaps(server.fleet, predictor, server.self))
 }

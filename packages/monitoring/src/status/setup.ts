@@ -7,7 +7,10 @@ import type { ReadEnds } from '../credentials/credentials.ts'
 import { type Dashboards, dnsAddresses } from './dashboard-url.ts'
 import { listGaps } from './fleet.ts'
 
-/** What `windrose check --production` needs beyond the status. It reads files, which the status is asked too often for. */
+/**
+ * Adds the route with the facts that `windrose check --production` needs beyond the status. It reads files, which the status is asked too
+ * often for.
+ */
 export function addSetupRoute(server: Server, dashboards: Dashboards, readEnds: ReadEnds): void {
   // Requests share a compilation, so that readers cannot fill the queue in which rollouts wait.
   let reading: Promise<boolean> | undefined

@@ -22,7 +22,7 @@ export interface StatusFeature {
   readonly dashboards: Dashboards
 }
 
-/** What the status shows of drains. */
+/** The functions through which the status reads the state of drains. */
 export interface DrainStatus {
   /** The changes of overrides that some name server lacks. */
   readonly spread: () => Pick<OverridesBody, 'unconfirmed' | 'isAlone' | 'outsideServers'>

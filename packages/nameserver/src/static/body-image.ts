@@ -12,7 +12,7 @@ import { type Block, rrsetCount, type ZoneImage } from '@windrose/zone'
  */
 export type BodyImage = Block
 
-/** The words of one body. */
+/** The offsets of the 32-bit fields of one precomposed response body. */
 export const Body = {
   start: 0,
   length: 1,
@@ -22,7 +22,7 @@ export const Body = {
   pointers: 3,
 } as const
 
-/** The fields of 16 bits, by the half word in which they are. */
+/** The offsets of the 16-bit fields of one precomposed response body. */
 export const BodyHalf = {
   /** Counts of the three sections. */
   answers: 8,
@@ -42,7 +42,7 @@ export const BodyHalf = {
   leadsOn: 15,
 } as const
 
-/** The words of one body. Two bodies fill one cache line of the processor. */
+/** The size of a precomposed body's entry, in 32-bit words. Two fill one cache line of the processor. */
 export const BODY_WORDS = 8 as const
 
 /** The body of a zone's negative answers, its SOA: the same for NODATA and NXDOMAIN. */
@@ -50,7 +50,7 @@ export function negativeBody(image: ZoneImage): number {
   return rrsetCount(image)
 }
 
-/** One word of one body. */
+/** Reads one 32-bit field of a precomposed response body. */
 export function bodyWord(bodies: BodyImage, body: number, word: number): number {
   return bodies.words[body * BODY_WORDS + word]!
 }

@@ -6,7 +6,7 @@ import type { BucketTable } from '@windrose/steering'
  */
 const TableWord = { buckets: 0, bits: 1, entries: 2 } as const
 
-/** The length of a table in words. */
+/** Returns the size of an encoded bucket table, in 32-bit words. */
 export function bucketWords(buckets: BucketTable): number {
   return TableWord.entries + buckets.byteLength / 4
 }

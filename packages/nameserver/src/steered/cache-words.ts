@@ -37,7 +37,7 @@ export type VariantKind = (typeof VariantKind)[keyof typeof VariantKind]
  */
 export const Variant = { bound: 0, start: 1, length: 2, records: 3, cell: 4, move: 5, kind: 6, entry: 7 } as const
 
-/** The length of an entry, in words. */
+/** The size of an entry of the answer cache, in 32-bit words. */
 export const ENTRY_WORDS = 7
-/** The length of a variant, in words. */
+/** The size of a variant in the answer cache, in 32-bit words. */
 export const VARIANT_WORDS = 8

@@ -5,7 +5,7 @@ import type { Cohort } from '@windrose/steering'
  * such an entry hold its buckets and the next entry.
  */
 
-/** The words that link an entry into the list of its cohorts. */
+/** The number of 32-bit words that link a cache entry into the list of its cohorts. */
 export const COHORT_WORDS = 3
 const CohortWord = { start: -3, end: -2, next: -1 } as const
 

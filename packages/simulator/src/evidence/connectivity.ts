@@ -11,7 +11,7 @@ export interface SourceMoment {
   readonly now: number
 }
 
-/** Two servers have found each other again: a timeout of the old connection, a new one, and two beats. */
+/** The time in which two servers find each other again: a timeout of the old connection, a new one, and two heartbeats. */
 export const REJOIN_MS = 10_000
 
 /** Which servers hear each other, by the faults alone. Between "surely" and "possibly" a judge demands nothing. */

@@ -88,7 +88,7 @@ export const PAGED_MS = 42_000
 /** How long each server waits for the one that ranks before it. */
 export const RANK_MS = 30_000
 
-/** EA1: servers take their turns in the order of `vantage/name`. */
+/** Whether `a` sends a notice before `b` does. Servers take their turns in the order of `vantage/name` (EA1). */
 export function ranksBefore(a: NetworkMember, b: NetworkMember): boolean {
   return `${a.site}/${a.name}` < `${b.site}/${b.name}`
 }

@@ -59,7 +59,7 @@ export function onlyEpisode(world: World): Episode | undefined {
   return all.length === 1 ? all[0] : undefined
 }
 
-/** EH4: whether two faults overlapped, or one came before the fleet had got over another, between two times. Routine is no fault. */
+/** Whether two faults overlapped, or one came before the fleet had got over another, between two times (EH4). Routine is no fault. */
 export function hadSeveralFaults({ network }: World, since: number, until: number): boolean {
   const near = network.episodes.filter(({ from, to }) => from <= until && to + SETTLE_MS >= since)
   return near.some((episode, i) => near.slice(i + 1).some((later) => later.from <= episode.to + SETTLE_MS))
@@ -125,10 +125,10 @@ export function placesOf(members: readonly NetworkMember[]): readonly string[] {
 
 const FIRST_PROBES_MS = 12_000
 
-/** `disputed`: down, although some place sees it up. */
+/** The majority's view of an address. `disputed`: down, although some place sees it up. */
 export type VoteOutcome = 'up' | 'unseen' | 'disputed' | 'down'
 
-/** What the majority of the places of some voters sees of an address. Who has never seen it up does not vote. */
+/** Returns how the majority of the voters' sites sees an address. A voter that has never seen it up does not vote. */
 export function tally(
   world: World,
   voters: readonly NetworkMember[],
@@ -202,14 +202,14 @@ export function knowsBetter(
   )
 }
 
-/** C8: a repaired pool counts as unreliable for so long at most. */
+/** Returns how long a repaired pool may still count as unreliable (C8). */
 export function returnMs(intervalMs: number): number {
   return RETURN_PROBES * intervalMs + HEARD_MS
 }
 
-/** What a vantage has found reaches all servers in this time. */
+/** The time in which the findings of a vantage reach all servers. */
 export const HEARD_MS = 15_000
-/** C8: how long a repaired pool may count as unreliable with the check of `init`. */
+/** How long a repaired pool may count as unreliable with the check of `init` (C8). */
 export const RETURN_MS = 300_000
 /** With the interval of `init` and HEARD_MS, these take RETURN_MS. */
 const RETURN_PROBES = 57

@@ -13,7 +13,7 @@ import { SHARE_FIGURES } from './shares.ts'
 
 type Figures = (seed: number, forMs: number) => AsyncGenerator<string>
 
-/** What clients go through when sites half work, under the default check. Each gives lines of text. */
+/** The measurements of what clients go through when sites half work, under the default check, by name. Each gives lines of text. */
 export const GRAY_FIGURES: Readonly<Record<string, Figures>> = {
   errors: leavingFigures('errors', [0.5, 0.2], 20),
   loss: leavingFigures('loss', [0.4, 0.25, 0.1], 20),

@@ -5,7 +5,7 @@ import { formatSpread } from './moves.ts'
 
 const COPIES = 12
 
-/** What the clients of a pool behind a limit go through, in each scene. */
+/** Measures what the clients of a pool behind a rate limit go through, in each scene. */
 export async function* limitFigures(seed: number): AsyncGenerator<string> {
   for (const [name, scene] of Object.entries(LIMIT_SCENES)) {
     const copies = Math.max(2, Math.ceil(COPIES / (scene.machines ?? scene.neighbours ?? 1)))

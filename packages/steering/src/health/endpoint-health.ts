@@ -86,7 +86,7 @@ export interface Drain {
 export const FULL_DRAIN: Drain = { owner: 'platform', percent: 100 }
 
 const PLAIN = { isForced: false, drain: undefined, stability: Number.POSITIVE_INFINITY }
-/** An endpoint that is up, with no marks. */
+/** An endpoint that is up, with all its flags off. */
 export const UP: Up = {
   state: 'up',
   ...PLAIN,
@@ -95,7 +95,7 @@ export const UP: Up = {
   isSharing: false,
   isUnreached: false,
 }
-/** An endpoint that is down, with no marks. */
+/** An endpoint that is down, with all its flags off. */
 export const DOWN: Down = {
   state: 'down',
   ...PLAIN,
@@ -105,9 +105,9 @@ export const DOWN: Down = {
   isOutranked: false,
   isFailoverPending: false,
 }
-/** A passive endpoint with no marks. */
+/** A passive endpoint with all its flags off. */
 export const PASSIVE: Passive = { state: 'passive', ...PLAIN, isSteppingDown: false }
-/** An endpoint without a verdict, and with no marks. */
+/** An endpoint without a verdict, and with all its flags off. */
 export const UNKNOWN: Unknown = { state: 'unknown', ...PLAIN, isFlapping: false, isStale: false, failsWith: undefined }
 /** An endpoint that an override forces up. */
 export const FORCED_UP: Up = { ...UP, isForced: true }
@@ -129,7 +129,7 @@ export function presentResult({ state }: EndpointHealth): Verdict {
   return state === 'up' ? Verdict.up : state === 'unknown' ? Verdict.unknown : Verdict.down
 }
 
-/** An endpoint with this result, and no marks. */
+/** Returns an endpoint's health with this result, and all its flags off. */
 export function plainHealth(result: Verdict): EndpointHealth {
   return result === Verdict.up ? UP : result === Verdict.down ? DOWN : UNKNOWN
 }

@@ -177,7 +177,7 @@ export function isSameState(a: EndpointHealth, b: EndpointHealth): boolean {
 }
 
 /**
- * The word of a cell. 0 is an unknown endpoint that may change at once.
+ * Packs the health of an endpoint into 32 bits. 0 is an unknown endpoint that may change at once.
  *
  *   bits 0-7    the state with its marks: one of the ranges of `Code`
  *   bits 8-23   the stability, rounded down so that a TTL is never too long. All ones stand for that or more, and read as Infinity
@@ -188,7 +188,10 @@ export function packHealth(cell: EndpointHealth): number {
   return (packCondition(cell) | (seconds << 8) | (packDrain(cell.drain) << 24)) >>> 0
 }
 
-/** The cell of a word. A table has few different words, so the last ones are kept, and reading allocates nothing. */
+/**
+ * Unpacks the health of an endpoint from 32 bits. A table has few different values, so the last ones are kept, and reading allocates
+ * nothing.
+ */
 export function unpackHealth(word: number): EndpointHealth {
   const slot = Math.imul(word, 0x9e3779b1) >>> 22
   return keptWords[slot] === word ? keptCells[slot]! : unpackAnew(word, slot)

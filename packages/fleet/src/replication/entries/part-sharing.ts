@@ -25,7 +25,7 @@ export interface SharedPart<Body> {
   all(): readonly { readonly server: PeerEntry; readonly body: Body }[]
 }
 
-/** What the owner of a part needs of `fleet.parts`. */
+/** The methods of `fleet.parts` that a feature needs to share its data with other servers. */
 export type PartSharing = Pick<SharedParts, 'share' | 'onStep' | 'beforeBeat'>
 
 /**

@@ -1,9 +1,12 @@
 import { packStates, positionsIn, type TargetList, TargetState, unpackStates } from '@windrose/health'
 
-/** The marks that travel in a beat beside the states: by the hash of a target list, packed as states, with "up" for a mark. */
+/**
+ * The passive targets of a process, as its heartbeat carries them: by the hash of a target list, packed like states, with "up" for a
+ * passive one.
+ */
 export type PackedMarks = Readonly<Record<string, string>>
 
-/** The marks of a process without passive targets. */
+/** The passive targets of a process that has none. */
 export const NO_MARKS: ReadonlySet<string> = new Set()
 
 /** Packs the ids of passive targets for a beat. Gives undefined if the lists have none of them, so that other fleets send nothing. */

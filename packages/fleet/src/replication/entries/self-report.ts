@@ -2,7 +2,9 @@ import type { Prober } from '@windrose/agent'
 import type { ProbeTarget } from '@windrose/health'
 import type { ServerBody } from './server-body.ts'
 
-/** What servers and agents report about themselves in each beat, so that others notice a wrong clock and checks that cannot run. */
+/**
+ * Composes what a server or agent reports about itself in each heartbeat, so that others notice a wrong clock and checks that cannot run.
+ */
 export class SelfReport {
   readonly #prober: Pick<Prober, 'detail' | 'revision' | 'stats'>
   #counted: { readonly revision: number; readonly nextAt: number; readonly blind: ServerBody['blind'] } | undefined

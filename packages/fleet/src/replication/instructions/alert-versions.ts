@@ -3,7 +3,7 @@ import { type Clearing, foldCleared, isExpired, type TwoPhaseSet, tidySet } from
 import { findOverflow } from '@windrose/system'
 import { formatOverrideTarget } from '@windrose/text'
 
-/** What follows the caller's name in the clearing of a drain that alerts have made. Any other clearing is an operator's. */
+/** The suffixes of the author's name with which an alert's drain is cleared. A clearing without one is an operator's. */
 export const ALERT_ENDS = { replaced: ' (drain renewed)', resolved: ' (alert resolved)' } as const
 
 /** How such a drain has ended; undefined if it is not cleared. */

@@ -51,7 +51,7 @@ export interface SetChange<T extends Instruction> extends Partial<SavedSet<T>> {
   readonly isForDuration?: boolean
 }
 
-/** What all sets of a server need. */
+/** The clock and the shared parts that each replicated set of a server needs. */
 export interface SetContext {
   readonly parts: Pick<PartSharing, 'share'>
   /** Epoch milliseconds. */

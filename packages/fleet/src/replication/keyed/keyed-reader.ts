@@ -2,7 +2,7 @@ import type { PeerEntry } from '@windrose/store'
 import { levelNames } from '@windrose/store'
 import { minOf } from '@windrose/system'
 
-/** What a reader needs of a writer's entry. */
+/** The fields of another process's entry that a reader of keyed data needs. */
 export type KeyedEntries = Pick<PeerEntry, 'start' | 'incarnation' | 'parts' | 'versions'>
 
 /** Reads the map of one `KeyedWriter`. In whatever order the levels arrive, a key never goes back to an older value. */

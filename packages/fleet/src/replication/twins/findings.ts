@@ -1,19 +1,19 @@
 import { COUNTED_MAX, EARLY_MAX, SAMPLED_MAX } from '@windrose/health'
 import type { ServerBody } from '../entries/server-body.ts'
 
-/** What a beat says about single targets, by their ids. */
+/** The fields of a heartbeat that report on single targets, by their ids. */
 export type TargetFindings = Pick<ServerBody, 'counted' | 'early' | 'sampled'>
 
 /** The further ids for which something counts that was found under one id. */
 export type TwinsOf = (id: string) => readonly string[]
 
-/** The ids, and after them those of their twins. */
+/** Returns the ids of targets, followed by those of their twins: the same targets with another timing. */
 export function withTwins(ids: Iterable<string>, twinsOf: TwinsOf): readonly string[] {
   const own = [...ids]
   return [...new Set([...own, ...own.flatMap(twinsOf)])]
 }
 
-/** Repeats each finding for the twins of its target, as far as a beat has room. */
+/** Repeats each finding about a target for its twins, which differ only in their timing, as far as a heartbeat has room. */
 export function repeatFindings({ counted, early, sampled }: TargetFindings, twinsOf: TwinsOf): TargetFindings {
   const repeat = <T>(byId: Readonly<Record<string, T>>, max: number): Readonly<Record<string, T>> => {
     const entries = Object.entries(byId)

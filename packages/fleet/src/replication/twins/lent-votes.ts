@@ -20,7 +20,7 @@ import { NO_TWINS, type TwinIds } from './twin-targets.ts'
 export type OwnResults = Pick<Prober, 'states' | 'detail' | 'revision'> &
   Pick<FleetProber, 'counted' | 'early' | 'sampled' | 'passive'>
 
-/** What a step knows about the targets of the other servers. */
+/** The targets that the other servers probe, and how they match this server's. */
 export interface OtherTargets {
   readonly twins: TwinIds
   /** The same array as long as nothing changes. */
@@ -28,7 +28,8 @@ export interface OtherTargets {
 }
 
 /**
- * The results of this server's prober, also under the ids of twins. So a server with another timing hears them as votes on its own targets.
+ * Publishes the results of this server's prober also under the ids that its targets have with another timing. So a server with that timing
+ * hears them as votes on its own targets.
  *
  * A timing that is on trial may be wrong. Its "down" moves nobody here, and so it is not lent either.
  */

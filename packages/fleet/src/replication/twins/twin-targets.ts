@@ -13,12 +13,12 @@ export interface TwinIds {
   readonly ours: ReadonlyMap<string, readonly string[]>
 }
 
-/** The twins of a fleet in which all checks have the same timing. */
+/** The `TwinIds` of a fleet in which all checks have the same timing. */
 export const NO_TWINS: TwinIds = { theirs: new Map(), ours: new Map() }
 
 /**
- * Finds the twins of this server's targets. It compares checks, which are few, and computes the ids from these. So a fleet in which all
- * servers have the same timing pays nothing for each target.
+ * Finds the twins of this server's targets: targets of other servers that differ only in the timing of their check. It compares checks,
+ * which are few, and computes the ids from these. So a fleet in which all servers have the same timing pays nothing for each target.
  */
 export class TwinTargets {
   #targets: readonly ProbeTarget[] = []

@@ -30,7 +30,7 @@ export interface Backoff {
   readonly until: LivedTime
 }
 
-/** The move of a place whose clients have never moved. */
+/** The `ClientMove` of a pool or machine whose clients have never been moved. */
 export const NO_MOVE: ClientMove = {
   serial: 0,
   from: Shed.none,
@@ -41,7 +41,10 @@ export const NO_MOVE: ClientMove = {
   lost: '',
 }
 
-/** Until when a place is ejected. Its ramp begins then, so clients that flee from a substitute need not wait for one. */
+/**
+ * Returns until when a pool or machine is out of the answers as an outlier. Its ramp begins then, so clients that flee from a substitute
+ * need not wait for one.
+ */
 export function ejectedUntil({ from, to, at, isRecovery }: ClientMove): LivedTime {
   return to === Shed.all ? NO_END : isRecovery && from === Shed.all ? at : LONG_AGO
 }

@@ -81,7 +81,7 @@ export interface FamilyRecord {
 }
 
 /**
- * What is done about an unreliable pool. All but the first follow from its `move`. The state file has these words:
+ * The reactions to an unreliable pool. All but the first follow from its `move`. The state file has these words:
  *
  *   noted      nothing, because its checks do not ask for more
  *   waiting    it is suspect, or sheds some of its clients

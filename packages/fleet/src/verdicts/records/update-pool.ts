@@ -95,7 +95,7 @@ function bestOf(cells: readonly EndpointHealth[]): FamilyRecord['best'] {
   return isNonEmptyAndEvery(cells, isNeverUp) ? 'never up' : 'not up'
 }
 
-/** Counts a fall or a recovery in each view. Returns the endpoints whose cells may change by that. */
+/** Counts that a pool has gone down or come back, in each view. Returns the endpoints whose health may change by that. */
 export function countFalls(
   record: PoolRecord,
   snapshot: PoolSnapshot,

@@ -127,12 +127,12 @@ export class OutlierComparison {
   }
 }
 
-/** What the scores say of a place: nothing, a verdict of quick samples, or one of regular probes. */
+/** How much the failure scores speak against a pool or machine: not at all, by quick samples, or by regular probes. */
 export const Suspicion = { none: 0, early: 1, confirmed: 2 } as const
 /** One of the values of `Suspicion`. */
 export type Suspicion = (typeof Suspicion)[keyof typeof Suspicion]
 
-/** What an `OutlierComparison` knows of a place and its substitute at one step. */
+/** The evidence about a pool or machine and its substitute, at one step of an `OutlierComparison`. */
 export interface ComparisonEvidence extends Pick<ClientMove, 'lost'> {
   readonly suspicion: Suspicion
   readonly hasRecovered: boolean
@@ -164,7 +164,7 @@ export function isMoveWatched(
   return elapsedMs(at, now) < settleMs + WATCH_MS
 }
 
-/** Gives a place all its clients back, without a verdict on the last move. */
+/** Gives a pool or machine all its clients back, without judging whether the last move has helped. */
 export function returnClients(move: ClientMove, now: LivedTime): ClientMove {
   return { ...move, serial: move.serial + 1, from: move.to, to: Shed.none, at: now, isRecovery: false }
 }

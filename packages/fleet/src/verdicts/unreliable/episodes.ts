@@ -10,7 +10,7 @@ import type { PoolEndpoints } from './pool-grades.ts'
 import type { GradeOf, ScoringContext } from './scoring-context.ts'
 import { isSpared } from './spared-pools.ts'
 
-/** What people are told of a pool that the scores find unreliable. */
+/** An unreliable pool, as the status and the notices describe it. */
 export interface UnreliablePool extends Readonly<Pick<UnreliableEpisode, 'reaction' | 'percent'>> {
   readonly members: PoolEndpoints
   readonly shed: Shed

@@ -10,8 +10,9 @@ import type { UnreliablePools } from './unreliable-pools.ts'
 type Moves = Readonly<Record<string, ClientMove>>
 
 /**
- * Servers tell each other the last move of each place, and take the latest one (C13). So they move together, and a new server knows
- * what earlier moves have cost. Times are those of the sender's LivedClock. A fleet in which nothing has moved sends nothing.
+ * Shares between servers the last move of clients away from each pool or machine, and takes the latest one (C13). So they move together,
+ * and a new server knows what earlier moves have cost. Times are those of the sender's LivedClock. A fleet in which nothing has moved sends
+ * nothing.
  */
 export class MoveExchange {
   readonly #part: SharedPart<Moves>

@@ -10,8 +10,9 @@ import { PoolGrades } from './pool-grades.ts'
 import { SubstituteFinder } from './substitute-finder.ts'
 
 /**
- * The grade of an endpoint by the votes, without what a drain excuses and what checks on trial find. With `avoiding`, the checks with
- * `when_unreliable: note` do not count. With `failing over`, only those count for which the user has written `avoid`.
+ * Gives the reliability grade of an endpoint by the votes. It is `open`, which means undecided, while its checks are on trial or a drain
+ * explains its failures. With `avoiding`, the checks with `when_unreliable: note` do not count. With `failing over`, only those count for
+ * which the user has written `avoid`.
  */
 export type GradeOf = (endpoint: Endpoint, checks?: 'avoiding' | 'failing over') => Grade
 
@@ -21,13 +22,17 @@ export interface ScoringContext {
   readonly records: HealthRecords
   readonly votes: ScoreVotes
   readonly grades: PoolGrades
+  /** Finds the pools that would get the clients of another. */
   readonly moves: SubstituteFinder
+  /** Sums up the recent probes of some endpoints. */
   readonly read: (endpoints: readonly Endpoint[]) => SampleSummary
-  /** With the early verdicts of quick samples, and without. */
+  /** The grade by all probes, including the early verdicts of quick samples. */
   readonly early: GradeOf
+  /** The grade by the regular probes alone. */
   readonly confirmed: GradeOf
-  /** Whether any check of an endpoint has `when_unreliable: avoid`, and whether any has that only by default. */
+  /** Whether any check of an endpoint has `when_unreliable: avoid`. */
   readonly avoids: (endpoint: Endpoint) => boolean
+  /** Whether any check has `avoid` only by default, so that it causes no failover that a person must undo. */
   readonly spares: (endpoint: Endpoint) => boolean
   readonly now: LivedTime
 }

@@ -4,7 +4,7 @@ import { elapsedMs, type LivedTime, LONG_AGO, laterOf } from '@windrose/system'
 import type { EndpointIndex } from '../../table/endpoint-index.ts'
 import { listVerdicts, type ScoreReport } from './score-votes.ts'
 
-/** What one vantage has seen of an average endpoint of some. */
+/** The recent samples that one vantage has of a group of endpoints, as an average for one endpoint. */
 export interface Samples {
   /** The samples since the last update. */
   readonly count: number
@@ -33,7 +33,10 @@ interface Series extends Samples {
   readonly failedAt: LivedTime
 }
 
-/** Turns the running counts in the beats into the samples of the last moments. Targets that nobody mentions pass. */
+/**
+ * Turns the running counts of probes in the heartbeats into the samples of the last moments. A target that nobody mentions counts as
+ * passing.
+ */
 export class RecentSamples {
   /** By process, then by the id of the target. */
   #series: ReadonlyMap<string | undefined, ReadonlyMap<string, Series>> = new Map()

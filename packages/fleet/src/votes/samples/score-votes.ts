@@ -12,7 +12,7 @@ import {
 import { maxOf } from '@windrose/system'
 import type { EndpointIndex, IndexedEndpoint } from '../../table/endpoint-index.ts'
 
-/** What one voting process reports. */
+/** The failure scores and samples that one voting server or agent reports. */
 export interface ScoreReport {
   /** The key of the process; undefined for this server. */
   readonly key: string | undefined
@@ -29,7 +29,7 @@ export interface ScoreReport {
 }
 
 /**
- * What more than half of the vantages say, from best to worst:
+ * How reliable more than half of the vantages find an endpoint, from best to worst:
  *
  *   clean        no probe has failed lately
  *   reliable     too few have failed to tell

@@ -10,7 +10,7 @@ interface Replaced {
   readonly spanMs: number
 }
 
-/** What the caches of one client hold, if they honour the TTL and ask at even times. */
+/** Models the answers in the caches of one client's resolvers, if they honour the TTL and ask at even times. */
 export class CachedAnswers {
   #present: AnswerParts
   #since = Number.NEGATIVE_INFINITY

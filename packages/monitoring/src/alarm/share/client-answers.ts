@@ -12,7 +12,7 @@ export interface MeteredClient extends ClientGroup {
   readonly classes: readonly ClientClass[]
 }
 
-/** What a client gets, as the shares of its endpoints. */
+/** The answers to one client, as the share that each endpoint has in them. */
 export interface AnswerParts {
   /** How often each endpoint is tried first, by its id. Resolvers shuffle, so the order within an answer means nothing. */
   readonly parts: ReadonlyMap<string, number>
@@ -22,7 +22,7 @@ export interface AnswerParts {
 /** The part of the answers that leaves clients without any address. */
 export const EMPTY_ANSWER = ''
 
-/** What each client of a service gets from this table. */
+/** Lists the answers that each client of a service gets from the health table. */
 export function listAnswers(
   service: Service,
   index: EndpointIndex,

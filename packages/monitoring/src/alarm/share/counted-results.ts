@@ -10,7 +10,7 @@ export interface TargetCount {
   readonly isUnreached: boolean
 }
 
-/** What the counted probes of all vantages say at one moment. The same vantages count as for A5. */
+/** The results of the regular probes of all vantages at one moment. The same vantages count as in the alarm for dead answers (A5). */
 export class CountedResults {
   readonly index: EndpointIndex
   readonly latest: ProbeResults

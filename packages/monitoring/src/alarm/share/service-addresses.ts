@@ -7,7 +7,7 @@ import type { CountedResults } from './counted-results.ts'
 /** The meters of the endpoints that have failed lately, by the vantage of a view and the endpoint's id. */
 export type AddressMeters = Map<string, { readonly meter: AddressMeter; usedAt: number }>
 
-/** What one step needs to measure the addresses of a service. */
+/** The inputs of one step that measures the failed share of a service's addresses. */
 export interface AddressStep {
   readonly results: CountedResults
   readonly isOnTrial: (endpoint: string) => boolean

@@ -14,7 +14,7 @@ export type CountAnswers = (
   clients: readonly Pick<MeteredClient, 'classes' | 'family'>[],
 ) => readonly number[]
 
-/** What one step needs to measure a service. */
+/** The inputs of one step that measures the failed share of a service. */
 export interface ServiceStep extends AddressStep {
   /** The table of the previous step, unless the configuration has changed since. */
   readonly previous: EndpointIndex | undefined

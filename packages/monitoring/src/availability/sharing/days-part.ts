@@ -2,7 +2,7 @@ import { fieldsOf } from '@windrose/fleet'
 import { DAYS_KEPT } from '../day-files.ts'
 import { type DayCoverage, readCoverages } from './coverage.ts'
 
-/** What a server publishes about its history. Days are the epoch milliseconds of their start. */
+/** The data that a server publishes about its history of availability. Days are the epoch milliseconds of their start. */
 export interface DaysPart {
   readonly has: ReadonlyMap<number, DayCoverage>
   /** A server has at most one request at a time. */

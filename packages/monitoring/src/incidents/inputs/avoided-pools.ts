@@ -32,7 +32,7 @@ import { findLastServingPool, isReplaced } from './last-addresses.ts'
 import { reachOf } from './reach.ts'
 import type { TurnTimes } from './turn-times.ts'
 
-/** What the services share when they are read. */
+/** The inputs that all services have in common while their failed pools are read. */
 export interface PoolReadContext {
   readonly fleet: Fleet
   readonly at: WallTime

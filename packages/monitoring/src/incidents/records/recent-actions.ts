@@ -9,7 +9,10 @@ import { printableText } from '@windrose/text'
 import type { Incident } from '../incident.ts'
 import { EVENTS_MAX, type RecordedAction } from './record.ts'
 
-/** What people and programs have changed lately. The audit forgets that after a week, so the record of an incident has a copy. */
+/**
+ * Remembers the latest overrides, reloads and changes of sources. The audit forgets them after a week, so the record of an incident has a
+ * copy.
+ */
 export class RecentActions {
   readonly #fleet: Pick<Fleet, 'overrides' | 'clock' | 'endpointIndex'>
   readonly #configurations: ConfigurationLine[] = []

@@ -31,7 +31,7 @@ export interface CostedIncident extends TimeRange {
   readonly services: ReadonlySet<string>
 }
 
-/** What an incident has cost, by the history of availability. */
+/** The seconds of availability that each service has lost by an incident. */
 export interface IncidentCosts {
   /** By service. A service that was not measured is missing. */
   readonly services: ReadonlyMap<string, { readonly lostSeconds: number; readonly lastResortSeconds: number }>

@@ -29,7 +29,7 @@ export const STATELESS: Omit<ReceiverFormat, 'compose'> = {
   repeatMs: Number.POSITIVE_INFINITY,
 }
 
-/** What the formats need of a notice. The message of `windrose notify test` has no more. */
+/** The fields of a notice that the receivers' formats read. The message of `windrose notify test` has no more. */
 export type NoticeMessage = Omit<Notice, 'kind' | 'harms'> & {
   readonly kind: Notice['kind'] | 'test'
   /** For PagerDuty and Alertmanager. */
@@ -47,7 +47,7 @@ export interface OpenAlerts {
   readonly tickets: readonly number[]
 }
 
-/** What a format needs besides the message. */
+/** The receiver, the ids and the times that a format needs besides the message. */
 export interface ComposeContext extends OpenAlerts {
   /** Equal in all attempts to send one message to one receiver, and in no others. */
   readonly messageId: string

@@ -22,7 +22,7 @@ const OUTLINE = z.object({
 })
 const OUTLINES = z.array(OUTLINE).max(OUTLINES_MAX)
 
-/** What a server publishes of its receivers. */
+/** Returns the outline of its receivers that a server publishes, so that servers can compare them. */
 export function outlineReceivers(targets: readonly NotifyTarget[]): readonly ReceiverOutline[] {
   return targets.slice(0, OUTLINES_MAX).map((target) => {
     const { team, services = ['all services'] } = target

@@ -23,7 +23,7 @@ export interface RecentPage {
   isOpen: boolean
 }
 
-/** What `ClaimedHarms` needs to know at one moment. */
+/** The facts that `ClaimedHarms` reads at one moment. */
 export interface SharingMoment {
   readonly now: LivedTime
   /** The same in epoch milliseconds. */

@@ -41,7 +41,7 @@ export function listClaims(named: readonly NamedHarm[], failingPools: readonly s
   return [...new Set([...named.flatMap(claimsOf), ...ofPools])]
 }
 
-/** What a page claims by naming one harm. */
+/** Returns the keys of the failures that a page covers by naming one, so that they need no page of their own. */
 export function claimsOf(named: NamedHarm): readonly string[] {
   const { about, harm } = named
   const hasErrors = causesErrors(named)

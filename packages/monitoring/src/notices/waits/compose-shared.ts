@@ -7,7 +7,7 @@ import type { Topic } from '../topic.ts'
 import { causesErrors, listClaims, type NamedHarm } from './claims.ts'
 import type { WeighedNews } from './weigh-news.ts'
 
-/** What a notice to a receiver with `page_after` may say beside its own news. */
+/** The other failures that a notice to a receiver with `page_after` may mention beside its own news. */
 export interface PageSharing {
   readonly weighed: WeighedNews | undefined
   /** The pools of its incident that await failback, as `service/site`. */
@@ -37,7 +37,7 @@ interface Context {
   readonly titleOf: (site: string) => string
 }
 
-/** What a page says and records beside its own news. */
+/** The remarks about other failures that a page carries, and what is recorded of them. */
 export interface SharedNotice {
   /** The sentences for its news, and for the repetition of an alert with these harms. */
   readonly remarks: readonly string[]

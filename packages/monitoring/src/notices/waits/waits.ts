@@ -24,7 +24,10 @@ interface Channel {
   readonly sender: NoticeSender
 }
 
-/** What `page_after` changes for a receiver (A13): a harm must have lasted, and one fault makes one page. Other receivers pass through. */
+/**
+ * Holds back the pages to a receiver until a failure has lasted for its `page_after`, and merges those with one cause (A13). Receivers
+ * without that key get theirs at once.
+ */
 export class Waits {
   readonly #server: Pick<Server, 'served' | 'fleet'>
   readonly #alerts: AlertWatch

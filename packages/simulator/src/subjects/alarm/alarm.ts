@@ -6,7 +6,7 @@ import { drawService } from '../services/services.ts'
 import { addWeb } from '../services/static-services.ts'
 import { addOutage, type Mistake, type PlannedOutage } from './mistakes.ts'
 
-/** A5, A7 and A8: outages that an ordinary mistake hides from the verdicts or from the incidents. */
+/** The subject for promises A5, A7 and A8: outages that an ordinary mistake hides from the verdicts or from the incidents. */
 export const ALARM: Subject = {
   name: 'alarm',
   share: 0.12,

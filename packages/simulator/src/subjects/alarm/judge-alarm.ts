@@ -28,7 +28,7 @@ export function judgeAlarm(history: SimulatedHistory, service: WatchedService): 
   return () => judge?.isPaged === true
 }
 
-/** A drawn service that nobody forces down, and whose outage nobody announces. */
+/** Returns a drawn service as the judges of the alarm watch it: nobody forces it down, and nobody announces its outage. */
 export function watchedOf({ name, pools, check, fence, missingFamily }: DrawnService): WatchedService {
   return {
     name,

@@ -27,7 +27,10 @@ interface Witness {
   hasError: boolean
 }
 
-/** A5, A7 and A8 for one client. One witness is enough, whatever happens to the rest of the fleet. */
+/**
+ * Judges that dead answers to one client are paged (A5, A7 and A8). One server that sees them is enough, whatever happens to the rest of
+ * the fleet.
+ */
 export class OutageJudge {
   readonly client: WatchedClient
   readonly #world: World
@@ -174,7 +177,7 @@ export class OutageJudge {
   }
 }
 
-/** Answers must fail for so long beyond the check time. */
+/** How long answers must fail beyond the check time before a page is due. */
 export const BEYOND_MS = 30_000
 /** A result is written, read and looked at, each within a beat. */
 const TRANSPORT_MS = 3 * BEAT_MS

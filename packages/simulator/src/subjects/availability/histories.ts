@@ -19,7 +19,7 @@ function away(kind: 'stopped' | 'killed' | 'wiped' | 'restored', at: string, fro
   return faultStep({ kind, at }, from, to - from)
 }
 
-/** What happens to the servers. At each moment one of them watches the outage. */
+/** The faults of servers during an outage, by name. At each moment one of the servers watches the outage. */
 export const PLOTS: Readonly<Record<string, Plot>> = {
   'one is off': (at) => [away('stopped', 'ns2', at(10), at(250))],
   'one is killed': (at) => [away('killed', 'ns1', at(30), at(120))],
@@ -44,7 +44,7 @@ export const PLOTS: Readonly<Record<string, Plot>> = {
   ],
 }
 
-/** A14: all pools of two services are dead for four minutes, and one of the services has a last resort. */
+/** Builds a history for promise A14: all pools of two services are dead for four minutes, and one of the services has a last resort. */
 export function availabilityHistory(seed: number, plot?: string): SimulatedHistory {
   const draw = new RandomStream(seed)
   const history = { ...initFleet(seed, CALM_AT, ['ams', 'ord']), endMs: END_MS }

@@ -6,7 +6,7 @@ import type { World } from '../../world/world.ts'
 
 type Report = AvailabilityBody['services'][number]
 
-/** What has truly happened to a service. */
+/** An outage that a service has truly had. */
 export interface ActualOutage {
   readonly service: string
   /** For so long no pool worked. */
@@ -21,8 +21,8 @@ const STEP_SECONDS = 3
 const TURN_SECONDS = 30
 
 /**
- * A14, at the end of a history: each server reports the time that any server has measured, once, and all report about the same loss.
- * The history must give the servers time to meet, and must not destroy the only copy of a measurement.
+ * Judges promise A14, at the end of a history: each server reports the time that any server has measured, once, and all report about the
+ * same loss. The history must give the servers time to meet, and must not destroy the only copy of a measurement.
  */
 export function judgeAvailability(history: SimulatedHistory, outages: readonly ActualOutage[]): void {
   const measured = new Map(outages.map(({ service }) => [service, new Set<number>()]))

@@ -5,7 +5,7 @@ import type { OriginCondition } from '../../world/origins.ts'
 import { addInitService } from '../gray/init-fleet.ts'
 import { failoverJudge } from './judge-failovers.ts'
 
-/** What happens to some services with manual failback and the check that `init` writes. */
+/** A short failure of some services with manual failback and the check that `init` writes. */
 export interface BlinkScene {
   /** Each has a server. */
   readonly vantages: number
@@ -21,10 +21,10 @@ export interface BlinkScene {
   readonly check?: object
 }
 
-/** The database that both sites share is away for 6 s. */
+/** The scene in which the database that both sites share is away for 6 s. */
 export const DATABASE_BLINK: BlinkScene = { vantages: 3, condition: 'erring', blinksMs: [6000] }
 
-/** One failed probe of this check is a verdict, and the next regular one comes a minute later. */
+/** The keys of a slow check: one failed probe is a verdict, and the next regular one comes a minute later. */
 export const SELDOM: object = {
   interval: '60s',
   fast_interval: 'off',
@@ -53,7 +53,10 @@ export function drawScene(seed: number): BlinkScene {
   }
 }
 
-/** H14. The services differ in the moments at which their tiers are probed. */
+/**
+ * Builds a history in which the tiers of services with manual failback fail briefly (H14). The services differ in the moments at which
+ * their tiers are probed.
+ */
 export function blinkHistory(seed: number, scene: BlinkScene = drawScene(seed)): SimulatedHistory {
   const { vantages, condition, blinksMs, gapMs = 0, aloneMs = 0, sizes = [1, 1], check = {} } = scene
   const laterMs = check === SELDOM ? 65_000 : 0
@@ -81,7 +84,7 @@ export function blinkHistory(seed: number, scene: BlinkScene = drawScene(seed)):
 
 const SERVICES = 7
 
-/** Three sites, of which the last ones have a server. */
+/** Returns a layout of three sites, of which the last `vantages` have a server. */
 export function fleetOf(vantages: number): FleetLayout {
   const sites = ['ams', 'ord', 'sin']
   return { ...layoutOf(sites.slice(-vantages), { stores: ['cloud'], isSigned: false }), sites, hasDownAfter: true }

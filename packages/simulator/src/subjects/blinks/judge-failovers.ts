@@ -5,7 +5,7 @@ import type { World } from '../../world/world.ts'
 import type { InitService } from '../gray/init-fleet.ts'
 
 /**
- * H14, by the answers and by what the origins really do:
+ * Judges manual failovers (H14), by the answers and by what the origins really do:
  *
  *   blink    clients get no later tier unless the primary has failed alone
  *   leaves   they leave a primary that keeps failing alone

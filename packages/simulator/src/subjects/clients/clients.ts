@@ -31,7 +31,10 @@ import { STATUS_MS, statusJudge } from './judge-status.ts'
 import type { ClientSample, SampleJudge } from './sample.ts'
 import { type Callers, Truth } from './truth.ts'
 
-/** C1 to C6, A1, A2 and A4: what each client gets of services with many features, on a day with deploys and small failures. */
+/**
+ * The subject for promises C1 to C6, A1, A2 and A4: what each client gets of services with many features, on a day with deploys and small
+ * failures.
+ */
 export const CLIENTS: Subject = {
   name: 'clients',
   share: 0.6,

@@ -5,7 +5,7 @@ import type { Votes } from '../services/votes.ts'
 import { type ClientSample, findHealthy, type SampleJudge } from './sample.ts'
 import { hasEnough, isDead, isHealthy, isOut, isUnconfirmed } from './truth.ts'
 
-/** C1, and C6 for a disk that hangs. */
+/** Judges that a client gets a living address (C1), also while a disk hangs (C6). */
 export function livingJudge(): SampleJudge {
   let brokenSince: number | undefined
   return (sample) => {
@@ -48,7 +48,7 @@ function judgeBeside({ client, answer, facts, breaks }: ClientSample, healthy: s
     : breaks(`${healthy} is healthy`)
 }
 
-/** C6 for pushes. */
+/** Judges the answers for an endpoint whose pushes went to a server that is lost (C6). */
 export function judgeStranded({ world, client, answer, facts, breaks }: ClientSample): void {
   const stranded = client.addresses.find(
     (address) => facts(address).listing === 'listed' && facts(address).result === 'stranded',
@@ -58,7 +58,10 @@ export function judgeStranded({ world, client, answer, facts, breaks }: ClientSa
   world.rule('C6 pushes', hasDead ? breaks(`only the server of ${stranded} is lost`) : KEPT)
 }
 
-/** C2. `wasSilent` tells whether any prober has ever got no packet from an address. */
+/**
+ * Judges the answers while all endpoints of a client are down (C2). `wasSilent` tells whether any prober has ever got no packet from an
+ * address.
+ */
 export function allDownJudge(votes: Votes, wasSilent: (address: string) => boolean): SampleJudge {
   const silentSince = new Map<string, number>()
   const unreachable = new Set<string>()
@@ -119,7 +122,9 @@ const LOOK_MS = 4000
 /** After so long a silent address is left out, even if the others failed first. */
 const SILENT_MS = 30_000
 
-/** C2: clients that have left their silent site do not return to it while another site responds, however soon that one fails. */
+/**
+ * Judges promise C2: clients that have left their silent site do not return to it while another site responds, however soon that one fails.
+ */
 export function noReturnJudge(wasSilent: (address: string) => boolean): SampleJudge {
   let phase: 'served' | 'left' | undefined
   return ({ world, server, client, answer, facts, breaks }) => {
@@ -144,7 +149,7 @@ export function noReturnJudge(wasSilent: (address: string) => boolean): SampleJu
   }
 }
 
-/** C4: a pool that was down while a later tier served gets no clients back. Nobody runs `windrose failback` here. */
+/** Judges promise C4: a pool that was down while a later tier served gets no clients back. Nobody runs `windrose failback` here. */
 export function failbackJudge(): SampleJudge {
   const served = new Set<DrawnPool>()
   const failed = new Set<DrawnPool>()
@@ -178,7 +183,7 @@ export function failbackJudge(): SampleJudge {
   }
 }
 
-/** C5 for leases: an endpoint stays if it was a client's only healthy address from before the end of its lease. */
+/** Judges promise C5 for leases: an endpoint stays if it was a client's only healthy address from before the end of its lease. */
 export function lastResortJudge(): SampleJudge {
   const needed = new Set<string>()
   return ({ world, client, answer, facts, breaks }) => {

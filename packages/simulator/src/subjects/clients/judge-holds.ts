@@ -9,7 +9,7 @@ import { STATUS_MS } from './judge-status.ts'
 import type { ClientSample } from './sample.ts'
 import { type Facts, isHealthy, isOut, isServing, isSound } from './truth.ts'
 
-/** C4: a pool awaits failback only if it was down while a later tier was up and served. Else it keeps its clients. */
+/** Judges promise C4: a pool awaits failback only if it was down while a later tier was up and served. Else it keeps its clients. */
 export class HoldJudge {
   readonly #service: DrawnService
   /** The pools whose clients some server may have sent on to a later tier. */

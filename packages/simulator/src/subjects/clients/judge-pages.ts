@@ -6,7 +6,7 @@ import type { FaultKind } from '../../world/faults.ts'
 import type { World } from '../../world/world.ts'
 import type { ActualHarm } from './harms.ts'
 
-/** A2: each harm is paged in time, whatever else is open. */
+/** Judges promise A2: each harm is paged in time, whatever else is open. */
 export function pageJudge(harms: readonly ActualHarm[]): (world: World, isOver: boolean) => void {
   const done = new Set<ActualHarm>()
   return (world, isOver) => {
@@ -25,13 +25,14 @@ const PAGE_MS = 30_000
 /** With the slowest check of the simulator, a server waits so long after a start or a repair. */
 const REPAIR_MS = 45_000
 
+/** The exceptions are those of docs/specification/promises.md: EA1 a page that is late for a reason, EA2 a short outage, EA3 flapping. */
 function judgeHarm(world: World, harm: ActualHarm): Ruling | 'pending' {
   const { now } = world.timeline
   const notices = noticesOf(world)
-  const pages = notices.filter((notice) => names(notice, harm))
+  const pages = notices.filter((notice) => reportsHarm(notice, harm))
   const page = pages.find(({ at }) => at >= harm.wellAt)
   if (page !== undefined) return page.at - harm.seenAt > PAGE_MS ? 'EA1' : KEPT
-  const open = openPages(world).filter((notice) => names(notice, harm))
+  const open = openPages(world).filter((notice) => reportsHarm(notice, harm))
   if (open.some(({ text }) => text.includes('flapping'))) return 'EA3'
   // A6: a minority sends one page for a site, whatever else fails there.
   if (open.some(({ kind }) => kind === 'isolated')) return KEPT
@@ -40,7 +41,7 @@ function judgeHarm(world: World, harm: ActualHarm): Ruling | 'pending' {
   return broken(`${harm.name} has been down since ${formatTimelineTime(harm.seenAt)}, and no page says so`)
 }
 
-function names(notice: ArrivedNotice, { service, pool }: ActualHarm): boolean {
+function reportsHarm(notice: ArrivedNotice, { service, pool }: ActualHarm): boolean {
   const { kind, status, subject, incident, harms } = notice
   if ((kind !== 'site_down' && kind !== 'isolated') || status !== 'down') return false
   if (pool === undefined) return harms.some((harm) => harm.service === service && harm.kind === 'no_address')

@@ -34,7 +34,7 @@ interface Answered {
   readonly allDownAt: number
 }
 
-/** A4: at the end of a history, each server has each harm in a report, with true times. */
+/** Judges promise A4: at the end of a history, each server has each harm in a report, with true times. */
 export class ReportJudge {
   readonly #harms: Harms
   /** By server and client: its last answer. */

@@ -7,7 +7,7 @@ import { addressesOf, type DrawnPool, type DrawnService, preferenceOf } from '..
 import type { ClientSample } from './sample.ts'
 import { type Facts, isHealthy, isServing, isSound } from './truth.ts'
 
-/** C3: a pool that has always had enough endpoints up keeps its clients, and is in no notice. */
+/** Judges promise C3: a pool that has always had enough endpoints up keeps its clients, and is in no notice. */
 export class RoutineJudge {
   readonly #service: DrawnService
   /** The pools that all servers have surely seen with enough up, and those that some server may have seen fail. */

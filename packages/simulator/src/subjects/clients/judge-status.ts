@@ -5,7 +5,7 @@ import { addressesOf } from '../services/services.ts'
 import { type ClientSample, findHealthy, type SampleJudge } from './sample.ts'
 import { isDead, isOut, isUnconfirmed } from './truth.ts'
 
-/** A1, and its converse: no error names a client that has a healthy address. */
+/** Judges promise A1, and its converse: no error names a client that has a healthy address. */
 export function statusJudge(readProblems: (sample: ClientSample) => Promise<StatusBody['problems']>): SampleJudge {
   let known: { readonly state: State; readonly since: number } | undefined
   let servedAt = Number.NEGATIVE_INFINITY
@@ -71,5 +71,5 @@ function waitMs({ client, facts }: ClientSample, state: State): number {
 }
 
 const UNSERVED_MS = 10_000
-/** A status takes longer than all other questions together. */
+/** How often the judges read a server's status, which takes longer than all other questions together. */
 export const STATUS_MS = 4000

@@ -14,7 +14,7 @@ export interface ClientSample {
   readonly breaks: (why: string) => Ruling
 }
 
-/** Gets the samples of one client and one process, without a gap. After a gap a new judge is made. */
+/** A judge that gets the samples of one client and one process, without a gap. After a gap a new judge is made. */
 export type SampleJudge = (sample: ClientSample) => void | Promise<void>
 
 /** An address that the client may use, and that is surely well. One that is in the answer is listed, whatever its lease. */

@@ -17,7 +17,7 @@ export const ORD = '10.2.1.1'
 /** A fence that keeps the clients of the first site there. */
 export const FENCE: DrawnService['fence'] = { clients: 'ams', sites: ['ams'] }
 
-/** What differs from two servers, and a failover between two fixed addresses. */
+/** The ways in which the shop differs from two servers, and a failover between two fixed addresses. */
 export interface ShopKeys extends Partial<DrawnService> {
   readonly ams?: Partial<DrawnPool>
   readonly ord?: Partial<DrawnPool>
@@ -57,7 +57,7 @@ export function shopHistory(
   return history
 }
 
-/** The times are in seconds, from the end of the warm-up. */
+/** Returns a step that puts some origins into a condition for a while. The times are in seconds, from the end of the warm-up. */
 export function spell(
   addresses: readonly string[],
   condition: OriginCondition,

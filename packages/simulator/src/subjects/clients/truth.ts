@@ -29,7 +29,7 @@ export function isHealthy({ listing, result }: EndpointFact): boolean {
   return listing === 'listed' && result === 'up'
 }
 
-/** Up or unconfirmed. Either ranks above every dead endpoint. */
+/** Whether a result is up or unconfirmed. Either ranks above every dead endpoint. */
 export function isWell(result: EndpointFact['result']): boolean {
   return result === 'up' || result === 'sound'
 }
@@ -44,7 +44,7 @@ export function isDead({ result }: EndpointFact): boolean {
   return result === 'disputed' || result === 'down' || result === 'never'
 }
 
-/** Nobody says that it is up, but it need not be down. */
+/** Whether nobody says that an endpoint is up, although it need not be down. */
 export function isUnconfirmed({ result }: EndpointFact): boolean {
   return result === 'expired' || result === 'stranded'
 }

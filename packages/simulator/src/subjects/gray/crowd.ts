@@ -5,7 +5,9 @@ import { askWithTtl } from '../../world/user.ts'
 import type { World } from '../../world/world.ts'
 import type { InitService } from './init-fleet.ts'
 
-/** What happens from SURGE_AT on. Lists of machines are in the order of the sites, and then of the addresses. */
+/**
+ * The demand, the capacities and the faults from SURGE_AT on. Lists of machines are in the order of the sites, and then of the addresses.
+ */
 export interface Surge {
   /** The load of the clients at each site. */
   readonly demand: readonly number[]

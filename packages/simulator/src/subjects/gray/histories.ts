@@ -74,7 +74,7 @@ function onlyNoteLaterPools({ settings, layout }: SimulatedHistory, { name, pool
     written.pools[layout.sites[i]!] = addresses.map((address) => ({ address, checks: [`${name}-noted`] }))
 }
 
-/** C8 with the default check: three services half work for five minutes, and a server may crash meanwhile. */
+/** Builds a history for promise C8 with the default check: three services half work for five minutes, and a server may crash meanwhile. */
 export function grayHistory(seed: number): SimulatedHistory {
   const draw = new RandomStream(seed)
   const manual = draw.fork('manual')
@@ -104,7 +104,10 @@ const FAILURES: readonly GrayFailure[] = [
   { effect: 'loss', share: 0.4 },
 ]
 
-/** C8: five services fail most of their requests for ten seconds. Three have `failback: manual`, and ask for `avoid`. */
+/**
+ * Builds a history for promise C8: five services fail most of their requests for ten seconds. Three have `failback: manual`, and ask for
+ * `avoid`.
+ */
 export function burstHistory(
   seed: number,
   areManual: readonly boolean[] = [false, false, true, true, true],
@@ -119,7 +122,10 @@ export function burstHistory(
   return { ...history, endMs: WARM_MS + history.busyMs }
 }
 
-/** C11: one crowd that its pools can share, and three that they must not. A `chosen` one is played only until they first share. */
+/**
+ * Builds a history for promise C11: one crowd that its pools can share, and three that they must not. A `chosen` one is played only until
+ * they first share.
+ */
 export function overloadHistory(seed: number, chosen?: SurgeScene): SimulatedHistory {
   const draw = new RandomStream(seed)
   const scene = chosen ?? draw.pick<SurgeScene>([...Object.values(SURGES), fire(1.7)])
@@ -139,7 +145,7 @@ export function overloadHistory(seed: number, chosen?: SurgeScene): SimulatedHis
   return { ...history, endMs: SURGE_AT + ROUNDS_MS[chosen === undefined ? 1 : 0] }
 }
 
-/** C9: three services behind firewalls. Their checks name no vantages, all, and `some`. */
+/** Builds a history for promise C9: three services behind firewalls. Their checks name no vantages, all, and `some`. */
 export function behindFirewalls(seed: number, firewalls: readonly Fault[], some: readonly string[]): SimulatedHistory {
   const history = initFleet(seed, 0)
   history.settings.vantages = history.settings.sites

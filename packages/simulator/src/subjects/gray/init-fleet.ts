@@ -4,7 +4,7 @@ import { addressAt, layoutOf } from '../../layout.ts'
 import { DEFAULT_KEYS } from '../../world/configuration.ts'
 import { formatGrayFailure, type GrayFailure } from '../../world/gray-failure.ts'
 
-/** A server at each of three sites. Their checks get `down_after`, and they renew connections at the real rate. */
+/** Begins a history with a server at each of three sites. Their checks get `down_after`, and they renew connections at the real rate. */
 export function initFleet(
   seed: number,
   busyMs: number,
@@ -23,7 +23,7 @@ export interface InitService {
   readonly pools: readonly (readonly string[])[]
 }
 
-/** What differs from `nearest`, with one endpoint at each site. */
+/** The ways in which a service differs from `nearest` with one endpoint at each site. */
 export interface InitKeys {
   readonly policy?: 'nearest' | 'failover' | readonly object[]
   /** The number of endpoints at the first sites. */

@@ -5,7 +5,10 @@ import { ask } from '../../world/user.ts'
 import type { World } from '../../world/world.ts'
 import type { InitService } from './init-fleet.ts'
 
-/** C8, for a service whose first pool has only a burst of errors. Several failures in a row are a fall, which is judged elsewhere. */
+/**
+ * Judges promise C8, for a service whose first pool has only a burst of errors. Several failures in a row are a fall, which is judged
+ * elsewhere.
+ */
 export function judgeBurst(world: World, { name, pools }: InitService, isManual: boolean): void {
   const [first] = pools
   const hasFallen = first!.some((address) => world.calledDown.has(`${name}/${world.layout.sites[0]}/${address}`))

@@ -5,7 +5,7 @@ import type { World } from '../../world/world.ts'
 import { type Crowd, SURGE_AT } from './crowd.ts'
 import type { InitService } from './init-fleet.ts'
 
-/** C11, for a crowd that its pools can serve together. The judge knows what fails for the users, and nothing of scores. */
+/** Judges promise C11, for a crowd that its pools can serve together. The judge knows what fails for the users, and nothing of scores. */
 export function judgeSharing(world: World, { name, crowd }: InitService & { readonly crowd: Crowd }): void {
   const sinceMs = world.timeline.now - SURGE_AT
   if (!ROUNDS_MS.includes(sinceMs)) return
@@ -19,7 +19,7 @@ export function judgeSharing(world: World, { name, crowd }: InitService & { read
   world.rule('C11 page', brokenBy(!isAdvised && `no page recommends a capacity for ${name}`))
 }
 
-/** C11, for the tiers of `failover`, and for a spare that fails without clients. */
+/** Judges promise C11, for the tiers of `failover`, and for a spare that fails without clients. */
 export function judgeApart(world: World, { name, pools }: InitService): void {
   for (const server of world.servers) {
     const addresses = [...new Set(askNetworks(world, server, name).flat())]
@@ -28,7 +28,7 @@ export function judgeApart(world: World, { name, pools }: InitService): void {
   }
 }
 
-/** C11, for a first pool that fails 40 % whatever its load. Its clients must stay at the spare, although that fails 15 %. */
+/** Judges promise C11, for a first pool that fails 40 % whatever its load. Its clients must stay at the spare, although that fails 15 %. */
 export function judgeLesserFault(world: World, { name, crowd }: InitService & { readonly crowd: Crowd }): void {
   if (world.timeline.now - SURGE_AT !== ROUNDS_MS[0]) return
   const hasReturned = crowd.failedShare(WINDOW_MS) > 0.17

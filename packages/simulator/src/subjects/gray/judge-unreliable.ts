@@ -26,7 +26,9 @@ interface Stretch {
   readonly to: number
 }
 
-/** C8, and A8 for unreliable addresses: what the clients of the first pool get, and what people are told. It keeps no score. */
+/**
+ * Judges promise C8, and A8 for unreliable addresses: what the clients of the first pool get, and what people are told. It keeps no score.
+ */
 export class UnreliableJudge {
   readonly #service: GrayService
   /** By pool. */

@@ -5,8 +5,8 @@ import type { World } from '../../world/world.ts'
 import type { InitService } from './init-fleet.ts'
 
 /**
- * C9, behind firewalls that have always been there. `named` are the vantages of the check, if it has that key. Each pool has one
- * address, which at least its own site reaches.
+ * Judges promise C9, behind firewalls that have always been there. `named` are the vantages of the check, if it has that key. Each pool has
+ * one address, which at least its own site reaches.
  */
 export async function judgeVantages(
   world: World,

@@ -19,7 +19,10 @@ const SCENES: Readonly<Record<SceneName, { failure: GrayFailure; pools: number; 
 
 type SceneName = 'an uplink loses packets' | 'the servers also lose each other' | 'both see errors' | 'a burst of loss'
 
-/** C8 with two vantages: a path that keeps losing packets is one ticket, and moves nobody. No other fault is blamed on a path. */
+/**
+ * Builds a history for promise C8 with two vantages: a path that keeps losing packets is one ticket, and moves nobody. No other fault is
+ * blamed on a path.
+ */
 export function pathHistory(
   seed: number,
   name: SceneName = new RandomStream(seed).pick(Object.keys(SCENES) as SceneName[]),

@@ -10,7 +10,7 @@ export interface SurgeScene extends Surge {
 
 const HOT = [1.4, 0.3, 0.3]
 
-/** The clients at the first site are too many for any one pool. */
+/** The scenes of overload, by name. The clients at the first site are too many for any one pool. */
 export const SURGES: Readonly<Record<string, SurgeScene>> = {
   '2 sites shed': { sites: 2, demand: [1.4] },
   '2 sites collapse': { sites: 2, demand: [1.4], collapses: true },
@@ -18,7 +18,10 @@ export const SURGES: Readonly<Record<string, SurgeScene>> = {
   '3 sites collapse': { sites: 3, demand: HOT, collapses: true },
 }
 
-/** Three sites have equal loads, and each can serve `capacity` times its own. Then the first one dies. */
+/**
+ * Returns a scene in which the loss of a site overloads the others. Three sites have equal loads, and each can serve `capacity` times its
+ * own. Then the first one dies.
+ */
 export function fire(capacity: number): SurgeScene {
   return { sites: 3, demand: Array(3).fill(1 / capacity), faults: () => [1] }
 }

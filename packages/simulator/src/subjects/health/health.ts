@@ -8,7 +8,7 @@ import { judgeHolds } from './judge-holds.ts'
 import { ALL_STORES, addLoss } from './judge-survival.ts'
 import { crashStep, registerStep, restartAllStep } from './steps.ts'
 
-/** Verdicts, manual failback, "survives the loss of" and notices. It uses subnet 0 of each site. */
+/** The subject for verdicts, manual failback, "survives the loss of" and notices. It uses subnet 0 of each site. */
 export const HEALTH: Subject = {
   name: 'health',
   share: 1,

@@ -5,7 +5,7 @@ import { read } from '../../world/user.ts'
 import type { World } from '../../world/world.ts'
 import { webAddresses } from '../services/static-services.ts'
 
-/** H14: after the repair of one fault, `held` waits for an operator at its first site if that was down, and at no other. */
+/** Judges promise H14: after the repair of one fault, `held` waits for an operator at its first site if that was down, and at no other. */
 export async function judgeHolds(world: World): Promise<void> {
   const { layout, network, timeline } = world
   const only = onlyEpisode(world)

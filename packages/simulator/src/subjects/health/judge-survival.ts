@@ -10,8 +10,8 @@ import type { World } from '../../world/world.ts'
 export const ALL_STORES = 'all stores'
 
 /**
- * S7: reads the status of a server, and if that says that the loss of a site or of all stores is survived, loses it. That happens
- * after all other steps, so that only the loss can take a client's address away. It judges the names of all subjects.
+ * Judges promise S7: reads the status of a server, and if that says that the loss of a site or of all stores is survived, loses it. That
+ * happens after all other steps, so that only the loss can take a client's address away. It judges the names of all subjects.
  */
 export function addLoss(history: SimulatedHistory, asked: string, lost: string): void {
   const atMs = WARM_MS + history.busyMs + SETTLE_ALL_MS + 4000

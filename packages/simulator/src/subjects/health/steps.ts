@@ -18,7 +18,7 @@ export function restartAllStep(atMs: number): HistoryStep {
 
 const STOP_MS = 1000
 
-/** kill -9, and a supervisor that starts the server again at once. */
+/** Returns a step in which a server gets kill -9, and a supervisor starts it again at once. */
 export function crashStep(name: string, atMs: number): HistoryStep {
   return {
     atMs,
@@ -27,7 +27,7 @@ export function crashStep(name: string, atMs: number): HistoryStep {
   }
 }
 
-/** A machine adds itself to `leased`, and renews that while it lives, at each server in turn. */
+/** Returns a step in which a machine adds itself to `leased`, and renews that while it lives, at each server in turn. */
 export function registerStep(address: string, atMs: number): HistoryStep {
   return {
     atMs,

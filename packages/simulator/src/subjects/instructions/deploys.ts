@@ -7,7 +7,10 @@ import { call } from '../../world/user.ts'
 import type { World } from '../../world/world.ts'
 import type { CallerInstruction } from './callers.ts'
 
-/** A deploy drains and clears many times. S9: when the audit no longer shows them, they take no room on disks and in stores. */
+/**
+ * Adds a deploy to a history. A deploy drains and clears many times. S9: when the audit no longer shows them, they take no room on disks
+ * and in stores.
+ */
 export function addDeploy(history: SimulatedHistory, { make, end }: CallerInstruction, count: number): void {
   let before: ReadonlyMap<string, number> | undefined
   history.steps.push({

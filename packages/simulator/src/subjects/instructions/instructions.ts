@@ -8,7 +8,7 @@ import { type CallerInstruction, drain, drawInstruction, drill, SITE } from './c
 import { addDeploy } from './deploys.ts'
 import { InstructionJudge } from './judge-instruction.ts'
 
-/** Drains, alerts, drills and challenges, which begin at one server and end at another, or by themselves. */
+/** The subject for drains, alerts, drills and challenges, which begin at one server and end at another, or by themselves. */
 export const INSTRUCTIONS: Subject = {
   name: 'instructions',
   share: 0.3,
@@ -43,7 +43,7 @@ export const INSTRUCTIONS: Subject = {
   },
 }
 
-/** Drains that were cleared long ago: they take no room, and no backup brings them back. */
+/** The subject for drains that were cleared long ago: they take no room, and no backup brings them back. */
 export const DEPLOYS: Subject = {
   name: 'deploys',
   share: 0.03,

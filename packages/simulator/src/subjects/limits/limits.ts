@@ -20,7 +20,10 @@ export interface LimitOutcome {
   backAtMs?: number | undefined
 }
 
-/** C14: a drawn scene, or the named one, for several services whose faults begin at different points of the interval. */
+/**
+ * Builds a history for promise C14: a drawn scene, or the named one, for several services whose faults begin at different points of the
+ * interval.
+ */
 export function limitHistory(
   seed: number,
   name: string = new RandomStream(seed).pick(Object.keys(LIMIT_SCENES)),

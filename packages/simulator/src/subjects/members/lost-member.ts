@@ -11,7 +11,7 @@ export const FORGOTTEN_MS = 180_000
 const DAYS_MS = 100_000
 const NOTICED_MS = 15_000
 
-/** A11: a fault silences ns3 or agent1 for good, and 40 days pass. */
+/** Builds a history for promise A11: a fault silences ns3 or agent1 for good, and 40 days pass. */
 export function lostMember(fault: Fault, endMs: number, isSigned = true): SimulatedHistory {
   const layout = layoutOf(['ams', 'ord', 'sin'], { agents: ['nrt'], stores: ['ams', 'ord'], isSigned })
   const history = { ...beginHistory(1, layout, 0), endMs }

@@ -13,7 +13,7 @@ interface Company {
   readonly shop: InitService
 }
 
-/** What happens in one bad night. Only the sick database and the lost site deserve a page. */
+/** The events of one bad night, by name. Only the sick database and the lost site deserve a page. */
 export const EVENTS: Readonly<Record<string, (company: Company, atMs: number) => readonly HistoryStep[]>> = {
   'the database blinks for 8 s': ({ web }, atMs) => [
     spellStep({ addresses: web, condition: 'erring', atMs, forMs: 8000 }),
@@ -49,7 +49,7 @@ export const EVENTS: Readonly<Record<string, (company: Company, atMs: number) =>
   'a site dies with its name server for 5 min': (_, atMs) => [faultStep({ kind: 'burn', at: 'ams' }, atMs, 300_000)],
 }
 
-/** The pages of those two events, and the time to the first. */
+/** How many pages each event that deserves one may cause, and the time to the first. */
 export const PAGED: Readonly<Record<string, { readonly least: 1; readonly most: number; readonly withinMs: number }>> =
   {
     'the database is sick for 3 min': { least: 1, most: 2, withinMs: 150_000 },

@@ -9,12 +9,12 @@ import { countPages, type WatchedPool, waitJudge } from './judge-waits.ts'
 import { nightFleet, WAITING } from './night-fleet.ts'
 import { wobbleHistory } from './wobbles.ts'
 
-/** Some pools fail together, so many seconds after the fleet is warm. `pools` matches their names, such as `web1/ams`. */
+/** A failure of some pools together, so many seconds after the fleet is warm. `pools` matches their names, such as `web1/ams`. */
 export type PlannedFailure = readonly [pools: RegExp, afterSeconds: number, forSeconds: number]
 
 /**
- * A13 for a receiver that waits. web1 and web2 are at three sites, web3 has a standby at ord, and web4 has manual failback. By default
- * the failures are drawn, and a server may restart meanwhile.
+ * Builds a history for promise A13 for a receiver that waits. web1 and web2 are at three sites, web3 has a standby at ord, and web4 has
+ * manual failback. By default the failures are drawn, and a server may restart meanwhile.
  */
 export function waitHistory(seed: number, written?: readonly PlannedFailure[]): SimulatedHistory {
   const draw = new RandomStream(seed)
@@ -61,7 +61,7 @@ export function nightHistory(seed: number, titles: readonly string[] = Object.ke
   return history
 }
 
-/** An origin that wobbles for ten minutes makes one or two pages. */
+/** Builds a history in which an origin wobbles for ten minutes, which must make one or two pages. */
 export function judgedWobble(seed: number): SimulatedHistory {
   const history = wobbleHistory(seed, WAITING)
   countPages(history, [FAILS_AT, history.endMs], { least: 1, most: 2 })

@@ -25,7 +25,7 @@ interface Past {
 }
 
 /**
- * A13, by what the origins really do:
+ * Judges the pages to a receiver with `page_after` (A13), by what the origins really do:
  *
  *   lasted   a page names a pool that has failed for `page_after` in all, and has clients
  *   told     an open message names each pool that keeps failing
@@ -88,7 +88,7 @@ function names({ text }: ArrivedNotice, { service, site }: WatchedPool): boolean
   return said.includes(`${service}/${site}`) || new RegExp(`site ${site} [^:]*\\b${service}\\b`).test(said)
 }
 
-/** A13: what begins at `from` makes between `least` and `most` pages until `to`. The first comes within `withinMs`. */
+/** Judges promise A13: what begins at `from` makes between `least` and `most` pages until `to`. The first comes within `withinMs`. */
 export function countPages(
   { judges }: SimulatedHistory,
   [from, to]: readonly [number, number],

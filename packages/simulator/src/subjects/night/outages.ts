@@ -29,7 +29,7 @@ function cluster(leadersOf: (machines: readonly string[], turn: number) => reado
   }
 }
 
-/** A wait must not hide these. Those that windrose steers around make no page. */
+/** The outages that `page_after` must not hide, by name. Those that windrose steers around make no page. */
 export const OUTAGES: Readonly<Record<string, Outage>> = {
   ...Object.fromEntries(Object.entries(SCENES).map(([title, scene]) => [title, staged(scene)])),
   'the only site fails for 20 of every 60 s': staged({

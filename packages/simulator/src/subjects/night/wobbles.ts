@@ -5,7 +5,7 @@ import { spellStep } from '../services/routine.ts'
 import { FAILS_AT } from '../shares/scene.ts'
 import { nightFleet } from './night-fleet.ts'
 
-/** What the origin that wobbles stands behind: so many services, at their first sites. */
+/** The setups of an origin that wobbles, by name. It stands behind so many services, at their first sites. */
 export const ORIGINS: Readonly<Record<string, InitKeys & { readonly services: number; readonly sites: number }>> = {
   'a primary with a standby': { policy: 'failover', sizes: [1, 1], services: 1, sites: 1 },
   'the only site': { sizes: [1], services: 1, sites: 1 },
@@ -13,7 +13,7 @@ export const ORIGINS: Readonly<Record<string, InitKeys & { readonly services: nu
   'all three sites, for five services': { services: 5, sites: 3 },
 }
 
-/** The longest failure, and the longest calm between two. Each lasts at least a third of that. */
+/** The rhythms of a wobble: the longest failure, and the longest calm between two. Each lasts at least a third of that. */
 export const RHYTHMS: readonly (readonly [failsMs: number, worksMs: number])[] = [
   [3000, 6000],
   [9000, 20_000],
@@ -24,7 +24,7 @@ export const RHYTHMS: readonly (readonly [failsMs: number, worksMs: number])[] =
 /** How long a site wobbles. */
 export const WOBBLE_MS = 600_000
 
-/** One origin fails and recovers for ten minutes. By default the seed chooses how. */
+/** Builds a history in which one origin fails and recovers for ten minutes. By default the seed chooses how. */
 export function wobbleHistory(
   seed: number,
   receiver: object,

@@ -22,8 +22,8 @@ interface Alert {
 }
 
 /**
- * A7 for each update: an alert is open as long as its own pools fail, and speaks only of these. PagerDuty and Alertmanager take the
- * place of the usual receiver. `pools` has the only address of each service at the site.
+ * Judges promise A7 for each update: an alert is open as long as its own pools fail, and speaks only of these. PagerDuty and Alertmanager
+ * take the place of the usual receiver. `pools` has the only address of each service at the site.
  */
 export function judgeAlerts(
   { settings, judges }: SimulatedHistory,

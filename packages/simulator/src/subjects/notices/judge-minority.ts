@@ -3,7 +3,9 @@ import type { NoticeSample } from '../../evidence/notice.ts'
 import { placesOf } from '../../evidence/truth.ts'
 import { KEPT, type Ruling } from '../../ruling.ts'
 
-/** A6: a server that hears fewer than half of the vantages calls no site down, and only such a server calls itself isolated. */
+/**
+ * Judges promise A6: a server that hears fewer than half of the vantages calls no site down, and only such a server calls itself isolated.
+ */
 export function judgeMinority({ world, notice, sender, breaks }: NoticeSample, contacts: Contacts): Ruling {
   const server = world.server(notice.from.name)
   const count = (isHeard: (contact: ServerContact) => boolean): number =>

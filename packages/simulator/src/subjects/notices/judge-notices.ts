@@ -21,7 +21,7 @@ import { judgeMinority } from './judge-minority.ts'
 import { judgeCutOff, judgeOnce, mayBeCutOff } from './judge-once.ts'
 import { judgeTruth } from './judge-truth.ts'
 
-/** S8, H17 and A7, for the notices about the services of all subjects: each is true, is sent once, and gets its end. */
+/** Judges promises S8, H17 and A7, for the notices about the services of all subjects: each is true, is sent once, and gets its end. */
 export class NoticeJudge {
   readonly #history: SimulatedHistory
   readonly #contacts: Contacts
@@ -113,7 +113,7 @@ const WANTED: Partial<Record<FaultKind, ArrivedNotice['kind']>> = {
   unprobed: 'endpoints_unconfirmed',
 }
 
-/** The end of an incident is sent within this time after its repair, even by the last server. */
+/** Returns the time after a repair within which the end of its incident is sent, even by the last server. */
 export function endedMs({ servers }: FleetLayout): number {
   return SETTLE_MS + RANK_MS * (servers.length - 1)
 }

@@ -15,7 +15,7 @@ import { KEPT, type Ruling } from '../../ruling.ts'
 import { type FaultKind, LOSE_DISK } from '../../world/faults.ts'
 import type { Network } from '../../world/network.ts'
 
-/** H17: a notice has something that the receiver was not told. Each notice is a sample, also the first of its topic. */
+/** Judges promise H17: a notice has something that the receiver was not told. Each notice is a sample, also the first of its topic. */
 export function judgeOnce(sample: NoticeSample): Ruling {
   const { world, notice, before, breaks } = sample
   const last = before.at(-1)
@@ -123,7 +123,7 @@ export function mayBeCutOff({ world, notice }: NoticeSample): boolean {
   return world.network.statesSince(notice.at - SETTLE_MS).some((state) => !state.reachesControl(notice.from))
 }
 
-/** H17: a server that is cut off sends nothing but that, unless it hears another site. */
+/** Judges promise H17: a server that is cut off sends nothing but that, unless it hears another site. */
 export function judgeCutOff({ world, notice, sender, breaks }: NoticeSample): Ruling {
   const cut = sender.problems.find(({ kind }) => kind === 'cut_off')
   const wasCut = cut !== undefined && Date.parse(sender.now) - Date.parse(cut.since) > world.timeline.now - notice.at

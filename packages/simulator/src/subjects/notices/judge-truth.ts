@@ -17,7 +17,7 @@ import type { Network } from '../../world/network.ts'
 import type { World } from '../../world/world.ts'
 import { webAddresses } from '../services/static-services.ts'
 
-/** S8: what a notice says has happened in the world. */
+/** Judges promise S8: what a notice says has happened in the world. */
 export function judgeTruth(sample: NoticeSample): Ruling {
   const { world, history, notice, before, sender, breaks } = sample
   const { kind, status, from, at, incident } = notice

@@ -5,7 +5,10 @@ import { COMMON_FAULTS, drawFault } from '../../world/faults.ts'
 import { spellStep } from '../services/routine.ts'
 import { judgeAlerts } from './judge-alerts.ts'
 
-/** A7: one pool of a site stays down, as a standby does. Others fail there and recover, while up to two faults hit the fleet. */
+/**
+ * Builds a history for promise A7: one pool of a site stays down, as a standby does. Others fail there and recover, while up to two faults
+ * hit the fleet.
+ */
 export function standbyHistory(seed: number, faults: number = seed % 3): SimulatedHistory {
   const draw = new RandomStream(seed)
   const layout = layoutOf(['ams', 'ord', 'sin'].slice(0, draw.pick([2, 3])), { isSigned: false })

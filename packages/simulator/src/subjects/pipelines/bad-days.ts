@@ -85,7 +85,7 @@ const PLOTS: Readonly<Record<string, (day: Day) => Promise<void>>> = {
 /** The names of the bad days of a pipeline. */
 export const BAD_DAYS: readonly string[] = Object.keys(PLOTS)
 
-/** Deploys while something is wrong already, or goes wrong with them: T7, T10 and T11. */
+/** Builds a history of deploys while something is wrong already, or goes wrong with them (T7, T10 and T11). */
 export function badDay(seed: number, plot: string = BAD_DAYS[seed % BAD_DAYS.length]!): SimulatedHistory {
   const history = initFleet(seed, DAY_MS)
   const draw = new RandomStream(seed).fork('bad day')

@@ -5,7 +5,7 @@ import type { DeployJudge } from './judge-deploys.ts'
 import { release, runJob } from './runner.ts'
 import { addressOf, TEAM } from './team.ts'
 
-/** A pipeline of the team restarts one of its pools behind `windrose drain`. */
+/** Returns a step in which a pipeline of the team restarts one of its pools behind `windrose drain`. */
 export function deployStep(judge: DeployJudge, atMs: number, server: string, site: string): HistoryStep {
   const run = async (world: World): Promise<void> => {
     const command = (): Promise<void> => {

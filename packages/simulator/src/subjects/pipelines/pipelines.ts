@@ -7,7 +7,7 @@ import { checkNameServers } from './name-servers.ts'
 import { addressOf, TEAM, teamFile } from './team.ts'
 import { trespassStep } from './trespass.ts'
 
-/** The pipelines of a team deploy with drains, and race each other: T6, T7, T11 and T12. It uses subnet 81. */
+/** The subject in which the pipelines of a team deploy with drains, and race each other (T6, T7, T11 and T12). It uses subnet 81. */
 export const PIPELINES: Subject = {
   name: 'pipelines',
   share: 0.05,

@@ -83,7 +83,7 @@ export async function runJob(world: World, { target, server, token = 'operator',
   }
 }
 
-/** The default of the command. */
+/** The default timeout of `windrose drain`. */
 export const TIMEOUT_MS = 300_000
 export const RESTART_MS = 8000
 

@@ -7,7 +7,7 @@ export const TEAM = 'cart'
 export const TTL_MS = 5000
 /** How long the team's clients keep an address after its TTL. */
 export const LINGER_MS = 4000
-/** The team's other service has no checks, so only overrides change its answers. */
+/** The team's other service. It has no checks, so only overrides change its answers. */
 export const UNCHECKED = { service: 'cart-db', label: 'db.cart', hosts: [2, 3] } as const
 
 /** Returns the address of one of the team's machines at a site. */

@@ -5,7 +5,7 @@ import { ask, call, type Request } from '../../world/user.ts'
 import type { World } from '../../world/world.ts'
 import { addressOf, TEAM, UNCHECKED } from './team.ts'
 
-/** The platform drains an endpoint of the team, which then tries each way to get it back (T6). */
+/** Returns a step in which the platform drains an endpoint of the team, which then tries each way to get it back (T6). */
 export function trespassStep(atMs: number, name: string): HistoryStep {
   const run = async (world: World): Promise<void> => {
     const server = world.server(name)

@@ -10,7 +10,7 @@ export interface RegretHistory extends SimulatedHistory {
   readonly watchers: readonly RegretJudge[]
 }
 
-/** The scenes are services of one fleet, which the first one chooses. They are watched, but not ruled on. */
+/** Builds a history in which the scenes are services of one fleet, which the first one chooses. They are watched, but not ruled on. */
 export function watchScenes(seed: number, scenes: readonly RegretScene[]): RegretHistory {
   const { forMs, isAlone } = scenes[0]!
   const fleet = initFleet(seed, forMs)
@@ -37,7 +37,7 @@ function judgeScenes(
   return history
 }
 
-/** Faults at a primary with a small standby, a shared fault and a surge, for five minutes. */
+/** Builds a history of five minutes with faults at a primary with a small standby, a shared fault and a surge. */
 export function writtenRegret(seed: number): SimulatedHistory {
   const small = REGRET_SCENES['a burst, small standby']!
   const others = ['a shared fault, busy sites', 'a surge'].map((title) => REGRET_SCENES[title]!)
@@ -48,7 +48,7 @@ export function writtenRegret(seed: number): SimulatedHistory {
   return judgeScenes(seed, scenes, { regretMax: 12, replacedAtMs: 250_000 })
 }
 
-/** Three random scenes. In one of them, half of the users keep their connections. */
+/** Builds a history of three random scenes. In one of them, half of the users keep their connections. */
 export function regretHistory(seed: number): SimulatedHistory {
   const draw = new RandomStream(seed)
   const scenes = [false, false, true].map((keepsConnections) => ({ ...drawScene(draw), keepsConnections }))

@@ -6,7 +6,10 @@ import type { World } from '../../world/world.ts'
 import { type Crowd, SURGE_AT } from '../gray/crowd.ts'
 import type { InitService } from '../gray/init-fleet.ts'
 
-/** C13, by what fails for the users of one service and what people are told. It knows nothing of scores or comparisons. */
+/**
+ * Judges that moves do not cost more than they save (C13), by what fails for the users of one service and what people are told. It knows
+ * nothing of scores or comparisons.
+ */
 export class RegretJudge {
   readonly crowd: Crowd
   /** The moves and the pages that came when their fault had ended. */

@@ -48,8 +48,8 @@ export const REGRET_SCENES: Readonly<Record<string, RegretScene & { readonly goa
 }
 
 /**
- * 15 minutes with one to three faults of 5 to 80 % and 10 to 900 s. A quarter of the faults hit all machines, and one scene in five is
- * overloaded from the start.
+ * Draws a scene of 15 minutes with one to three faults of 5 to 80 % and 10 to 900 s. A quarter of the faults hit all machines, and one
+ * scene in five is overloaded from the start.
  */
 export function drawScene(draw: RandomStream): RegretScene {
   const within = (least: number, most: number): number => least * (most / least) ** draw.fraction()

@@ -7,7 +7,7 @@ import { ask } from '../../world/user.ts'
 import type { World } from '../../world/world.ts'
 import type { Cluster } from './cluster.ts'
 
-/** C12: clients get the active machine, and only the lack of one is harm. */
+/** Judges promise C12: clients get the active machine, and only the lack of one is harm. */
 export async function judgeRoles(world: World, cluster: Cluster): Promise<void> {
   const { now } = world.timeline
   const steadyMs = now - cluster.changedAt

@@ -6,7 +6,10 @@ import { ACT_MS, ACTS, send } from './acts.ts'
 import { Cluster } from './cluster.ts'
 import { judgeRoles } from './judge-roles.ts'
 
-/** C12: a cluster with one active machine goes through some acts, one after the other. By default they are drawn. */
+/**
+ * Builds a history for promise C12: a cluster with one active machine goes through some acts, one after the other. By default they are
+ * drawn.
+ */
 export function rolesHistory(seed: number, names?: readonly string[]): SimulatedHistory {
   const draw = new RandomStream(seed)
   const sizes = draw.pick([

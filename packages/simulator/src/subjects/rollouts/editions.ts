@@ -47,7 +47,7 @@ export const EMPTYING_FENCE = ['an empty pool behind the fence', 'a dead IPv6 ad
 export type EditionChange =
   typeof PATIENT | (typeof ROUTINE | typeof WRONG_CHECKS | typeof EMPTYING | typeof EMPTYING_FENCE)[number]
 
-/** The own files are good. */
+/** Whether an edition has one of these changes. The server's own files count as a change of records only. */
 export function isAmong(changes: readonly EditionChange[], edition: Edition | undefined): boolean {
   return changes.includes(edition?.change ?? 'only records')
 }
@@ -58,7 +58,7 @@ export function promiseOf(edition: Edition | undefined): 'C5' | 'C7' | 'R2' | 'R
   return isAmong(WRONG_CHECKS, edition) ? 'R4' : isAmong(EMPTYING, edition) ? 'R5' : 'C5'
 }
 
-/** A bad edition does harm if one of these addresses is healthy. */
+/** Returns the addresses to which a bad edition does harm, if they are healthy. */
 export function victimsOf(layout: FleetLayout, edition: Edition): readonly string[] {
   if (isAmong(WRONG_CHECKS, edition)) return shopAddresses(layout)
   return [isAmong(EMPTYING, edition) ? fedAddress(layout, 0) : fencedAddresses(layout, 0)[1]]
@@ -76,7 +76,7 @@ export function retriedAddresses(
 }
 
 const SUBNET = 70
-/** A new machine of `fed` is first probed after this time. */
+/** The time after which a new machine of the service `fed` is first probed. */
 export const BOOT_MS = 6000
 
 /** Returns the addresses of `shop`, which has one at each site, and answers with all that are up. */
@@ -84,7 +84,7 @@ export function shopAddresses(layout: FleetLayout): readonly string[] {
   return layout.sites.map((site) => addressAt(layout, site, SUBNET, 1))
 }
 
-/** The machines that register at `fed`. */
+/** Returns the address of a machine that registers at the service `fed`. */
 export function fedAddress(layout: FleetLayout, host: number): string {
   return addressAt(layout, layout.sites[0]!, SUBNET, 10 + host)
 }
@@ -132,7 +132,7 @@ export function addBusy({ layout, settings }: SimulatedHistory): readonly string
   return busyAddresses(layout).slice(1)
 }
 
-/** The check of an address has followed a failure by then, in any edition. */
+/** Returns the time in which the check of an address follows a failure, in any edition. */
 export function fallMs(layout: FleetLayout, address: string): number {
   return busyAddresses(layout).includes(address) ? 45_000 : 7000
 }
@@ -157,7 +157,7 @@ export function settingsOf({ layout, settings: first }: SimulatedHistory, { numb
   return { ...settings, records: first.records.map((line) => line.replace('edition TXT 0', `edition TXT ${number}`)) }
 }
 
-/** Every other edition also removes the service of `orphans.ts`. */
+/** Whether an edition removes the service of `orphans.ts`, as every other one does. */
 export function lacksLegacy(edition: number): boolean {
   return edition % 2 === 1
 }

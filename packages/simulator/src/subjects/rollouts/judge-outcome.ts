@@ -8,10 +8,13 @@ import { type Edition, GOOD, isAmong, promiseOf, retriedAddresses, shopAddresses
 import type { AttemptLedger } from './ledger.ts'
 import { isRunning, type RolloutAttempt } from './operators.ts'
 
-/** A rollout has ended by then, unless ER4 applies. */
+/** The time in which a rollout ends, unless the exception ER4 applies. */
 export const ROLLOUT_MS = 35_000
 
-/** R2, R4, R5, C5 and C7: a good edition is applied, and a bad one is not. A fault excuses only by what it does to this rollout. */
+/**
+ * Judges promises R2, R4, R5, C5 and C7: a good edition is applied, and a bad one is not. A fault excuses only by what it does to this
+ * rollout.
+ */
 export class OutcomeJudge {
   readonly #history: SimulatedHistory
   readonly #attempts: readonly RolloutAttempt[]

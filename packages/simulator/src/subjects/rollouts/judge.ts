@@ -14,7 +14,7 @@ import { OutcomeJudge, ROLLOUT_MS } from './judge-outcome.ts'
 import { AttemptLedger, type ShownRollouts } from './ledger.ts'
 import { isRunning, type Operators, type RolloutAttempt } from './operators.ts'
 
-/** R1 to R5, and S6 for revisions. */
+/** Judges the rollouts of a history (R1 to R5), and that no server starts without the revision in force (S6). */
 export class RolloutJudge {
   readonly #operators: Operators
   readonly #ledger: AttemptLedger

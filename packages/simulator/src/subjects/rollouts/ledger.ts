@@ -6,7 +6,7 @@ import type { World } from '../../world/world.ts'
 import { BOOT_MS, type Edition, type EditionChange, editionAt, fedAddress } from './editions.ts'
 import { isRunning, type Operators, type RolloutAttempt } from './operators.ts'
 
-/** What one server shows at one moment. */
+/** The edition and the rollouts that one server shows at one moment. */
 export interface ShownRollouts {
   readonly server: ServerMachine
   readonly edition: number

@@ -29,7 +29,7 @@ export interface Edit extends Edition {
   to: number
 }
 
-/** People who do what the commands do. The methods add steps. */
+/** The simulated operators, who do what the commands do. The methods add steps. */
 export class Operators {
   readonly attempts: RolloutAttempt[] = []
   readonly edits: Edit[] = []

@@ -22,7 +22,10 @@ import { addOrphans } from './orphans.ts'
 import { addRenames } from './renames.ts'
 import { addLastTrial, addSecondary } from './secondary.ts'
 
-/** Applies and rollbacks, good and bad, through any server: R1 to R8, C5, C7 and S6. It uses subnets 70 and 71 of each site. */
+/**
+ * The subject for applies and rollbacks, good and bad, through any server (R1 to R8, C5, C7 and S6). It uses subnets 70 and 71 of each
+ * site.
+ */
 export const ROLLOUTS: Subject = {
   name: 'rollouts',
   share: 0.35,
@@ -93,7 +96,7 @@ export function addRemovals({ layout, settings, steps }: SimulatedHistory, at: s
   }
 }
 
-/** A third of the probes of `busy` time out. */
+/** Adds a time in which a third of the probes of the service `busy` time out. */
 export function addBrownOut(history: SimulatedHistory, atMs: number, forMs: number): void {
   const addresses = addBusy(history)
   const run = ({ network }: World): void => {

@@ -15,7 +15,7 @@ export function addSecondary(history: SimulatedHistory): void {
   history.judges.push((world) => judge.judge(world))
 }
 
-/** The first server of a rollout dies for good, after the secondary has taken its trial. Nothing changes afterwards. */
+/** Adds that the first server of a rollout dies for good, after the secondary has taken its trial. Nothing changes afterwards. */
 export function addLastTrial(
   { layout, steps, busyMs }: SimulatedHistory,
   operators: Operators,

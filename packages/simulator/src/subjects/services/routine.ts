@@ -20,7 +20,7 @@ export function addRoutine({ steps, busyMs }: SimulatedHistory, service: DrawnSe
   }
 }
 
-/** Some origins are in a condition for a time. */
+/** A time during which some origins are in a condition. */
 export interface Spell {
   readonly addresses: readonly string[]
   readonly condition: OriginCondition

@@ -50,7 +50,9 @@ export interface DrawnClient {
 /** The lifetime of a pushed result. */
 export const PUSH_TTL_MS = 10_000
 
-/** A place has followed a change of an origin after `fallMs` or `riseMs`. Both include the wait for the next probe. */
+/**
+ * The timing of a check. A vantage has followed a change of an origin after `fallMs` or `riseMs`. Both include the wait for the next probe.
+ */
 export interface Timing {
   readonly intervalMs: number
   readonly fallMs: number

@@ -12,7 +12,7 @@ export interface Steered {
   readonly settleMs: number
 }
 
-/** The default timing, but with `down_after` only if the layout has it. */
+/** A TCP check with the default intervals. The layout decides whether it also gets `down_after`. */
 export const INIT_CHECK: object = { type: 'tcp', port: 443, interval: '5s', fast_interval: '1s' }
 
 /** The address of `web` at each site. */

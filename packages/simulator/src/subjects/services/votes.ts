@@ -15,7 +15,7 @@ import type { Timing } from './services.ts'
  */
 export type Result = 'up' | 'sound' | 'disputed' | 'down' | 'never'
 
-/** A changed vote has reached the servers that hear its writer. */
+/** The time in which a changed vote reaches the servers that hear its writer. */
 export const HEARD_MS: number = BEAT_MS
 
 /** The same through a good store: the writer sends a hint, and the server reads at once. */
@@ -146,7 +146,7 @@ function weigh(vote: Vote): number {
   return vote < 0 ? -1.01 : Math.sign(vote)
 }
 
-/** A prober that is cut off finds out within this time that it no longer is. */
+/** The time in which a prober that was cut off finds out that it no longer is. */
 export const CONTROL_MS = 13_000
 /** The reasons of results travel more slowly than votes. */
 const DETAILS_MS = 10_000 + SILENCE_MS

@@ -23,7 +23,7 @@ function withFirstPool(scene: ShareScene, change: (host: number, size: number) =
   return { ...scene, pools: [first!.map((origin, host) => ({ ...origin, ...change(host, first!.length) })), ...others] }
 }
 
-/** The machines of the first pool crash in turn, or one fails beside neighbours in any state. */
+/** Draws a scene in which the machines of the first pool crash in turn, or one fails beside neighbours in any state. */
 export function drawTrouble(draw: RandomStream, effects: readonly GrayFailure['effect'][]): ShareScene {
   const condition = draw.pick(CONDITIONS)
   const shape = drawShape(draw, 1, 0)
@@ -51,7 +51,7 @@ export function drawTrouble(draw: RandomStream, effects: readonly GrayFailure['e
   return withFirstPool(shape, (host) => draw.pick(host === 0 ? culprits : neighbours))
 }
 
-/** What A9 promises not to page, by name. */
+/** The scenes that the alarm for failed requests promises not to page (A9), by name. */
 export const QUIET_PLOTS: Readonly<Record<string, (draw: RandomStream, check: CheckName) => ShareScene>> = {
   failover: (draw) => {
     const outage = { condition: draw.pick(CONDITIONS), afterMs: draw.between(0, 30_000) }

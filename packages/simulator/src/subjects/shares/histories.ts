@@ -51,7 +51,10 @@ export function withRecovery(history: SimulatedHistory): SimulatedHistory {
   return { ...history, endMs: repairedAt(history) + resolvedMs() + 10_000 }
 }
 
-/** A9: three services in trouble and three that must stay quiet. Servers may restart meanwhile. */
+/**
+ * Builds a history for the alarm for failed requests (A9): three services must trigger it, and three must not. Servers may restart
+ * meanwhile.
+ */
 export function shareHistory(seed: number): SimulatedHistory {
   const draw = new RandomStream(seed)
   const agentCount = draw.pick([0, 0, 0, 1, 1, 2, 2])

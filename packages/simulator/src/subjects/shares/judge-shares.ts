@@ -141,12 +141,12 @@ function endedMs(intervalMs: number): number {
   return ENDED_MS + CALM_PROBES * intervalMs
 }
 
-/** The alert is resolved so long after the repair, even by the last server. No scene with a slower check pages. */
+/** Returns the time after a repair within which the alert is resolved, even by the last server. No scene with a slower check pages. */
 export function resolvedMs(): number {
   return endedMs(CHECKS.plain.intervalMs) + 2 * RANK_MS
 }
 
-/** `12.5 %`. */
+/** Formats a share as a percentage: `12.5 %`. */
 export function formatShare(share: number): string {
   return `${(100 * share).toFixed(1)} %`
 }

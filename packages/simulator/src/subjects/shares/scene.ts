@@ -64,7 +64,7 @@ export const CHECKS: Readonly<Record<CheckName, Timing & { readonly keys: object
   slow: { intervalMs: 30_000, checkMs: 105_000, keys: { ...PLAIN, interval: '30s' } },
 }
 
-/** The slowest check has seen every endpoint up by then. */
+/** The time at which the scenes begin to fail. The slowest check has seen every endpoint up by then. */
 export const FAILS_AT = 60_000
 const LISTED_AT = 4000
 

@@ -14,7 +14,7 @@ export function withStandby(...origins: Origin[]): ShareScene {
   return { pools: [origins, [{}]] }
 }
 
-/** Three machines crash in turn, each for 10 of 45 s. */
+/** The scene in which three machines crash in turn, each for 10 of 45 s. */
 export const CRASH_LOOP: ShareScene = withStandby(
   ...[0, 15_000, 30_000].map(
     (afterMs): Origin => ({ outage: { condition: 'restarting', afterMs, forMs: 10_000, everyMs: 45_000 } }),

@@ -30,7 +30,10 @@ export function passDays({ steps }: SimulatedHistory, atMs: number, days: number
 
 const OFF_MS = 2000
 
-/** Many machines come and go. S9: when their removal need no longer be remembered, they take no room on disks and in stores. */
+/**
+ * Adds churn to a history. Many machines come and go. S9: when their removal need no longer be remembered, they take no room on disks and
+ * in stores.
+ */
 export function addChurn(history: SimulatedHistory, atMs: number, isLeased: boolean): void {
   const { layout, steps, judges } = history
   const { name, site, living } = addPool(history, 'churn', { site: layout.sites[0]! })
@@ -83,7 +86,10 @@ function sizesOf({ servers, stores }: World): ReadonlyMap<string, number> {
   return new Map([...disks, ...stores.map(({ member, octets }): [string, number] => [member.name, octets])])
 }
 
-/** Days pass in the second half of the busy time, after the backup. The fleet then runs a while before a server is restored. */
+/**
+ * Adds the passing of days to a history. Days pass in the second half of the busy time, after the backup. The fleet then runs a while
+ * before a server is restored.
+ */
 export function drawDays(history: SimulatedHistory, draw: RandomStream): void {
   const { busyMs, layout, steps } = history
   const atMs = WARM_MS + draw.between(0.6 * busyMs, busyMs - 25_000 + 1000)

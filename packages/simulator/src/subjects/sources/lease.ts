@@ -8,7 +8,7 @@ import type { Checks } from './checks.ts'
 import { SPREAD_MS, type Write, type WriteLedger } from './ledger.ts'
 import type { Claim } from './pool.ts'
 
-/** When the lease of one machine cannot have ended yet, and when it must have. */
+/** Models the lease of one machine: when it cannot have ended yet, and when it must have. */
 export class Lease {
   readonly #address: string
   readonly #lengthMs: number

@@ -32,7 +32,7 @@ export interface Write extends Wish {
 /** What the caller has learnt about a write. */
 export type WriteOutcome = 'acknowledged' | 'refused' | 'unknown'
 
-/** A write has reached a server that hears its writer. */
+/** The time in which a write reaches a server that hears its writer. */
 export const SPREAD_MS = 5000
 
 /** All writes to one thing, and which of them each server must know by now (S4). */

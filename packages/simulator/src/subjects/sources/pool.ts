@@ -58,7 +58,10 @@ export interface SourceOwner {
   failure?(moment: SourceMoment, server: ServerMachine, answered: readonly string[]): string | undefined
 }
 
-/** `declare` gives the source that the configuration names, for the name of the pool. */
+/**
+ * Adds a service with a pool whose endpoints come from a source. `declare` gives the source that the configuration names, for the name of
+ * the pool.
+ */
 export function addPool(
   history: SimulatedHistory,
   kind: string,
@@ -132,7 +135,7 @@ export function drawTimes({ busyMs }: SimulatedHistory, draw: RandomStream, coun
 }
 
 const SLOT_MS = 6000
-/** The servers have started. */
+/** The time by which the servers have started. */
 export const FIRST_MS = 5000
 
 /** Formats addresses for the report of a broken promise. */

@@ -4,12 +4,12 @@ import type { ServerMachine } from '../../host/server-machine.ts'
 /** The addresses that a server would read in a file or at an SRV name; undefined if it cannot read them. */
 export type Reading = readonly string[] | undefined
 
-/** Every server has read a change, and has heard what the others read, or that they are gone. */
+/** The time in which every server reads a change, and hears what the others read, or that they are gone. */
 export const SETTLE_MS = 15_000
 /** ES14: servers that disagree for more than 30 s beyond the TTL are a problem. */
 const DISAGREEMENT_MS: number = 30_000 + SETTLE_MS
 
-/** What each server may have read lately. */
+/** Records what each server may have read lately in a file or at an SRV name. */
 export class Readings {
   readonly #seen = new Map<ServerMachine, { readonly reading: Reading; readonly from: number; to: number }[]>()
 
@@ -57,7 +57,7 @@ export class Readings {
   }
 }
 
-/** ES14: a server that reaches a store again may find an old list there, and keeps it until it knows who else is alive. */
+/** Whether a server has just reached a store again. It may find an old list there, and keeps it until it knows who else is alive (ES14). */
 export function hasJustFoundStore(
   { world: { network, layout }, now }: SourceMoment,
   { member }: ServerMachine,

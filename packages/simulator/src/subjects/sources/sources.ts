@@ -12,7 +12,7 @@ import { drawUpdates } from './updates.ts'
  * `judge.ts` holds answers and status against that. The exceptions have their numbers from docs/specification/promises.md.
  */
 
-/** Machines that register themselves. */
+/** The subject for machines that register themselves. */
 export const LEASES: Subject = {
   name: 'leases',
   share: 0.35,
@@ -20,7 +20,7 @@ export const LEASES: Subject = {
   add: drawMachines,
 }
 
-/** Whole lists through the API, and DNS UPDATE. */
+/** The subject for whole lists through the API, and for DNS UPDATE. */
 export const LISTS: Subject = {
   name: 'lists',
   share: 0.35,
@@ -28,7 +28,7 @@ export const LISTS: Subject = {
   add: (history, draw) => draw.pick([drawLists, drawUpdates])(history, draw),
 }
 
-/** Sources that the servers read themselves. */
+/** The subject for sources that the servers read themselves. */
 export const READINGS: Subject = {
   name: 'readings',
   share: 0.35,
@@ -36,7 +36,7 @@ export const READINGS: Subject = {
   add: (history, draw) => draw.pick([drawFile, drawSrvName, drawSrvName])(history, draw),
 }
 
-/** Owners whose removals, leases and backups grow old. */
+/** The subject for owners whose removals, leases and backups grow old. */
 export const DAYS: Subject = {
   name: 'days',
   share: 0.06,

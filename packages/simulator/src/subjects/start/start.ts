@@ -7,7 +7,9 @@ import { SECONDARIES } from '../../world/resolver.ts'
 import { call, type Request } from '../../world/user.ts'
 import { type StartFact, StartJudge } from './start-judge.ts'
 
-/** Records that are in no file, and servers that start without them: S6. Nothing is ever removed, so each denial is wrong. */
+/**
+ * The subject for records that are in no file, and servers that start without them (S6). Nothing is ever removed, so each denial is wrong.
+ */
 export const START: Subject = {
   name: 'start',
   share: 0.3,

@@ -23,7 +23,7 @@ export interface Edition {
   readonly change: TeamChange
 }
 
-/** The platform's own files, and a team before its first apply. */
+/** The edition of the platform's own files, and of a team before its first apply. */
 export const FIRST: Edition = { number: 0, change: 'only a record' }
 
 /** The changes that a team may make. */

@@ -8,7 +8,7 @@ import { PLATFORM } from './editions.ts'
 import type { Listed, Shown, TeamLedger } from './ledger.ts'
 import type { Owners } from './owners.ts'
 
-/** T4: what an owner was told is applied stays in force, or is a problem that only this owner or a dismissal ends. */
+/** Judges promise T4: what an owner was told is applied stays in force, or is a problem that only this owner or a dismissal ends. */
 export class LossJudge {
   readonly #owners: Owners
   readonly #ledger: TeamLedger

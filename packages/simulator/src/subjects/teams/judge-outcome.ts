@@ -10,7 +10,7 @@ import type { TeamAttempt } from './owners.ts'
 /** A request has its response when no rollout has begun or run for so long, unless ER4 applies. */
 const IDLE_MS = 35_000
 
-/** T2, T3 and T5: each request that fits succeeds, whatever the other owners do meanwhile. */
+/** Judges promises T2, T3 and T5: each request that fits succeeds, whatever the other owners do meanwhile. */
 export class OutcomeJudge {
   readonly #attempts: readonly TeamAttempt[]
   readonly #ledger: TeamLedger

@@ -10,7 +10,7 @@ import { listMisfits, OutcomeJudge } from './judge-outcome.ts'
 import { formatAnswers, type Listed, type Shown, TeamLedger } from './ledger.ts'
 import type { Owners, TeamAttempt } from './owners.ts'
 
-/** T1 to T5. */
+/** Judges the changes that teams make to their files (T1 to T5). */
 export class TeamJudge {
   readonly #owners: Owners
   readonly #ledger: TeamLedger

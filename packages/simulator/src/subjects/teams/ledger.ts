@@ -7,7 +7,7 @@ import { isRunning } from '../rollouts/operators.ts'
 import { type Edition, editionAt, FIRST, type FileOwnerName, OWNERS } from './editions.ts'
 import type { TeamAttempt } from './owners.ts'
 
-/** What a revision must have of one owner. */
+/** The edition that a revision must have of one owner, and the one before it. */
 export interface Holding {
   readonly edition: Edition
   /** Undefined before its first rollout. */
@@ -17,7 +17,7 @@ export interface Holding {
 /** The edition that each owner has in one revision. */
 export type Holdings = Readonly<Record<FileOwnerName, Holding>>
 
-/** What one server shows at one moment. */
+/** The rollouts and the answers that one server shows at one moment. */
 export interface Shown {
   readonly server: ServerMachine
   readonly fleet: RolloutsBody
@@ -91,7 +91,7 @@ export class TeamLedger {
   }
 }
 
-/** An attempt changes the files of its owner, and of nobody else. */
+/** Returns the editions of all owners after an attempt. It changes the files of its owner, and of nobody else. */
 export function after(before: Holdings, { owner, edition }: TeamAttempt): Holdings {
   const { edition: present, previous = present } = before[owner]
   return { ...before, [owner]: { edition: edition ?? previous, previous: present } }

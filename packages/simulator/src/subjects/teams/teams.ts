@@ -14,7 +14,7 @@ import {
 import { TeamJudge } from './judge.ts'
 import { Owners } from './owners.ts'
 
-/** The platform and three teams change their files through any server: T1 to T5. It uses subnet 80. */
+/** The subject in which the platform and three teams change their files through any server (T1 to T5). It uses subnet 80. */
 export const TEAM_FILES: Subject = {
   name: 'teams',
   share: 0.12,

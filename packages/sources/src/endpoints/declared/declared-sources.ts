@@ -103,7 +103,7 @@ export function followDeclaredSources(server: WithSources): void {
   clock.every(SOURCE_POLL_MS, poll)
 }
 
-/** The time between two looks at the declared sources. */
+/** The time between two polls of the declared sources. */
 export const SOURCE_POLL_MS = 250
 const SWEEP_MS = 5000
 const STORES_MS = 5000

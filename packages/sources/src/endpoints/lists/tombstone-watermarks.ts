@@ -78,7 +78,7 @@ function exceeds(marks: Watermarks, other: Watermarks): boolean {
   return Object.entries(marks).some(([key, at]) => at > (other[key] ?? 0))
 }
 
-/** Whether the owner of the marks has known this version. */
+/** Whether the server that has published these watermarks has known this version of a list. */
 export function coversVersion(marks: Watermarks, { server, at, expiresAt, isLeasedOnly }: SourceList): boolean {
   return at <= (marks[`${expiresAt !== undefined || isLeasedOnly ? 'lease' : 'list'} ${server}`] ?? -1)
 }

@@ -44,7 +44,9 @@ export type AddressedConfiguration = Pick<
   'endpoints' | 'services' | 'sites' | 'teams' | 'templates' | 'hosts' | 'steeredNames'
 >
 
-/** Where the addresses of one configuration are. Each index is made when it is first needed. */
+/**
+ * Indexes of one configuration that tell under which services and sites an address is listed. Each index is made when it is first needed.
+ */
 export class AddressLayout {
   readonly teamOf: TeamOf
   readonly #configuration: AddressedConfiguration

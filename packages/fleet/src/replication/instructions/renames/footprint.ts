@@ -5,8 +5,8 @@ import { type AddressLayout, type PoolMember, renamableNames, unitOf } from './a
 import { digestHas, type SetDigest, setDigest } from './digest.ts'
 
 /**
- * What a target covered in one configuration. That is enough to find its addresses in any other one, so it does not matter whether a
- * server has seen the rename, was stopped meanwhile, or has never had the old names.
+ * The addresses that an override's target covered in one configuration. That is enough to find them in any other one, so it does not matter
+ * whether a server has seen the rename, was stopped meanwhile, or has never had the old names.
  */
 export interface Footprint {
   readonly target: OverrideTarget
@@ -75,7 +75,10 @@ function sampleOf(members: readonly PoolMember[]): readonly PoolMember[] {
   return Array.from({ length }, (_, i) => members[Math.floor((i * members.length) / length)]!)
 }
 
-/** A footprint whose addresses a layout does not have. The first layout without its name decides where they may still appear. */
+/**
+ * Returns the footprint to keep while a configuration lacks its addresses. The first configuration without its name decides where they may
+ * still appear.
+ */
 export function keepFootprint(footprint: Footprint, layout: AddressLayout): Footprint {
   const { known: _, heirs: __, isLost, ...rest } = footprint
   const kept = { ...rest, ...(layout.digest !== undefined && { known: layout.digest }) }

@@ -5,7 +5,7 @@ import { OVERRIDE_TARGET } from '../read-instruction.ts'
 import type { SetDigest } from './digest.ts'
 import type { Footprint } from './footprint.ts'
 
-/** Where one override stands at one server. */
+/** The record by which one server follows an override through renames: the addresses that its targets covered, as footprints. */
 export interface Trail {
   /** The number of renames that it has followed. A server prefers the trail of one that has seen more. */
   readonly renames: number
@@ -13,8 +13,9 @@ export interface Trail {
 }
 
 /**
- * The form in which a server saves and publishes trails, by the ids of their overrides, the most important first. Most footprints have
- * the same digests, so each digest is written once, and they have its position. A trail that no longer fits is left out.
+ * Serializes trails for the state file and for other servers, by the ids of their overrides, the most important first. Most footprints have
+ * the same digests of address sets, so each digest is written once, and footprints refer to it by position. A trail that no longer fits is
+ * left out.
  *
  * The bookings of one target have equal trails. These repeats get the room that is left, and then only an entry in `sameAs`.
  */
@@ -68,7 +69,7 @@ function hashTrail(trail: Trail): string {
   return HASHES.getOrInsertComputed(trail, () => hash('sha256', JSON.stringify(trail)))
 }
 
-/** The valid trails in what `writeTrails` has written. */
+/** Parses what `writeTrails` has written, and leaves out invalid trails. */
 export function readTrails(notes: unknown): ReadonlyMap<string, Trail> {
   if (typeof notes !== 'object' || notes === null) return new Map()
   if (!READ.has(notes)) {
