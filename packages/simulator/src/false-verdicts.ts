@@ -14,7 +14,10 @@ export interface LossyTrial {
 
 const HOUR_MS = 3_600_000
 
-/** The first has as many probes as six endpoints have in a week. The second is bad enough for false verdicts to occur. */
+/**
+ * The trials that count false verdicts. The first has as many probes as six endpoints have in a week. The second is bad enough for false
+ * verdicts to occur.
+ */
 export const LOSSY_TRIALS: readonly LossyTrial[] = [
   { loss: 0.02, endpoints: 56, forMs: 6 * HOUR_MS },
   { loss: 0.3, endpoints: 8, forMs: HOUR_MS },

@@ -43,7 +43,7 @@ export interface Subject {
   readonly add: (history: SimulatedHistory, draw: RandomStream) => void
 }
 
-/** The fleet has started and has seen all its endpoints. */
+/** The warm-up of a history: the time in which the fleet starts and sees all its endpoints. */
 export const WARM_MS = 15_000
 const CALM_MS = 60_000
 

@@ -31,8 +31,8 @@ export const OUTSIDE: NetworkMember = { role: 'other', name: 'outside', site: 'o
 const SITES = ['ams', 'ord', 'sin', 'gru', 'syd']
 
 /**
- * `servers`, `agents` and `stores` are their sites. Each site with a server has endpoints. By default each server has a store
- * beside it, as `init` writes it.
+ * Returns the layout of a fleet. `servers`, `agents` and `stores` are their sites. Each site with a server has endpoints. By default each
+ * server has a store beside it, as `init` writes it.
  */
 export function layoutOf(
   servers: readonly string[],
@@ -53,7 +53,10 @@ export function layoutOf(
   }
 }
 
-/** Small fleets are drawn most often: they are quicker to play, and have more ties. Signatures take a sixth of the time. */
+/**
+ * Draws the layout of a fleet. Small fleets are drawn most often: they are quicker to play, and have more ties. Signatures take a sixth of
+ * the time.
+ */
 export function drawLayout(draw: RandomStream): FleetLayout {
   const servers = SITES.slice(0, draw.pick([2, 2, 2, 3, 3, 3, 3, 3, 4, 5]))
   const agents = draw.some(['nrt', 'jnb', servers[0]!], draw.pick([0, 0, 0, 1, 1, 2]))
@@ -83,7 +86,7 @@ export function nameServerAddress(layout: FleetLayout, server: NetworkMember): s
   return addressAt(layout, server.site, 254, 1 + layout.servers.findIndex(({ name }) => name === server.name))
 }
 
-/** The first site has 10.1.0.0/16 and 2001:db8:1::/48. */
+/** Returns the site of an address. The first site has 10.1.0.0/16 and 2001:db8:1::/48. */
 export function siteOf(layout: FleetLayout, address: string): string {
   const number = address.includes(':') ? address.split(':')[2] : address.split('.')[1]
   return layout.sites[Number(number) - 1] ?? OUTSIDE.site

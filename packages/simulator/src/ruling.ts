@@ -20,7 +20,7 @@ export function broken(how: string): Ruling {
   return { broken: how }
 }
 
-/** Broken if there is a flaw, and else kept. */
+/** Returns the ruling "broken" if there is a flaw, and else "kept". */
 export function brokenBy(flaw: string | false | undefined): Ruling {
   return flaw ? broken(flaw) : KEPT
 }

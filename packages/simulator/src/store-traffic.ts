@@ -22,8 +22,8 @@ export interface Traffic extends LeasingFleet {
 }
 
 /**
- * Machines register at once, each at one of the servers, and then renew at evenly spread times. The second round of renewals is
- * measured: the values that a server reads from the only store, without the octets of the protocol.
+ * Measures the store traffic of a fleet with leases. Machines register at once, each at one of the servers, and then renew at evenly spread
+ * times. The second round of renewals is measured: the values that a server reads from the only store, without the octets of the protocol.
  */
 export async function measureTraffic(fleet: LeasingFleet): Promise<Traffic> {
   const { servers, leases, renewalMs } = fleet

@@ -18,7 +18,7 @@ export interface UnconfirmedFacts {
   readonly strandedAt: (target: string) => string | undefined
 }
 
-/** One problem for each site with endpoints on which nobody votes. An endpoint that has never worked is a different problem. */
+/** Returns one problem for each site with endpoints on which nobody votes. An endpoint that has never worked is a different problem. */
 export function findUnconfirmed(
   { configuration, targets }: EndpointIndex,
   found: UnconfirmedFacts,

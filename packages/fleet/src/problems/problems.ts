@@ -34,7 +34,7 @@ export interface FoundProblem extends Omit<FleetProblem, 'kind'> {
   readonly cause?: string
 }
 
-/** A condition that a working installation may have on purpose. */
+/** A note: a condition that is worth knowing, but that a working installation may have on purpose. */
 export type FoundNote = Pick<FleetProblem, 'subject' | 'about' | 'message' | 'isSymptom'>
 
 interface ListedProblem<K extends AlertKind> extends Omit<FleetProblem, 'kind'> {
@@ -58,7 +58,7 @@ interface Known<K extends AlertKind> {
   readonly order: number
 }
 
-/** Problems are logged when they begin and when they end, and listed while they last. */
+/** Keeps the present problems. It logs each when it begins and when it ends, and lists it while it lasts. */
 export class Problems<K extends AlertKind = ProblemKind> {
   readonly #log: Log | undefined
   readonly #clock: Clocks

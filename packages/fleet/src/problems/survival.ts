@@ -46,7 +46,7 @@ interface SiteGaps {
 
 type Fleet = FleetView & { readonly problems: Problems }
 
-/** Finds what the present fleet can lose, in a few sentences for each site. */
+/** Predicts what the loss of each site would cost the present fleet, in a few sentences for each. */
 export function predictLosses(fleet: Fleet, predictor: LossPredictor, self: ServerIdentity): readonly SiteLoss[] {
   return describeLosses(findGaps(fleet, predictor, self))
 }
@@ -153,10 +153,7 @@ function formatGap({ text, names }: Gap): string {
   return names === undefined ? text : `${text} ${formatFirst(names, NAMED)}`
 }
 
-/**
- * Predicts the loss of all stores. What users would miss without any store. Each server then has only its own checks, and its own readings
- * of sources.
- */
+/** Predicts what users would miss without any store. Each server then has only its own checks, and its own readings of sources. */
 export function predictLossOfStores(fleet: Fleet, predictor: LossPredictor): Omit<SiteLoss, 'site'> {
   const { targets, list, endpoints, table } = fleet.endpointIndex
   if (targets.length > 0 && !fleet.prober.states(list).some(isUpState))

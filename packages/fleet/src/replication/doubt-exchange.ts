@@ -5,7 +5,7 @@ import { BEAT_MS } from '@windrose/system'
 import { fieldsOf } from './entries/fields-of.ts'
 import { withTwins } from './twins/findings.ts'
 
-/** The part of a prober that a `DoubtExchange` uses. */
+/** The methods of a prober through which it asks for extra probes, and hears such requests of others. */
 export type DoubtingProber = Pick<Prober, 'takeDoubts' | 'hearDoubts' | 'takeTurn'>
 
 /**

@@ -29,7 +29,7 @@ interface Reading {
   readonly states: Uint8Array
 }
 
-/** All results of one process. */
+/** All check results that one server or agent has reported. */
 export interface ProcessVotes {
   readonly start: number
   readonly keyed: VotesReader
@@ -47,7 +47,7 @@ export interface ProcessVotes {
 }
 
 /**
- * Begins the votes of a process. The first beat of a process arrives before its votes by id. Until then, those of the process `before` it
+ * Begins the record of a process's votes. Its first heartbeat arrives before its votes by id. Until then, those of the process `before` it
  * count, if they just did.
  */
 export function openVotes(
@@ -82,8 +82,8 @@ export function openVotes(
 }
 
 /**
- * The entry of a process whose votes count. An agent that was stopped is often back in a second. So its last beat counts for as long as
- * that of a silent one would.
+ * Returns the store entry from which a process's votes count. An agent that was stopped is often back in a second. So its last heartbeat
+ * counts for as long as that of a silent one would.
  */
 export function entryThatCounts(latest: PeerEntry, votes: ProcessVotes | undefined, now: number): PeerEntry {
   const last = votes?.last?.entry

@@ -32,7 +32,7 @@ import {
 import { repeatFindings, withTwins } from './twins/findings.ts'
 import { NO_TWINS, type TwinIds, TwinTargets } from './twins/twin-targets.ts'
 
-/** A process that is known from the stores. */
+/** Another server or an agent, as it is known from the stores. */
 export interface Peer {
   /** `agent:eu-west/probe-1` */
   readonly key: string
@@ -317,7 +317,7 @@ export function packedStates(list: TargetList, states: Uint8Array): Readonly<Rec
 const OLD_LISTS = 4
 const PUBLISHED = new Memo<readonly TargetList[]>()
 
-/** Whether a process votes. It does while its beats arrive and it is not cut off. */
+/** Whether a server or agent votes. It does while its heartbeats arrive and it is not cut off. */
 export function isVoting({ isAlive, body }: Peer): boolean {
   return isAlive && !body.cut
 }

@@ -4,8 +4,9 @@ import type { EndpointIndex, IndexedEndpoint } from '../table/endpoint-index.ts'
 import type { Verdicts } from '../verdicts/verdicts.ts'
 
 /**
- * The memory of a prober names its "down" targets by ids, and these change with the timing. Verdicts are saved by endpoint. So if such a
- * target has vanished across a start, the targets that only dead endpoints have begin as "down".
+ * Returns the saved memory of a prober, with the targets that must begin as "down". The memory of a prober names its "down" targets by ids,
+ * and these change with the timing. Verdicts are saved by endpoint. So if such a target has vanished across a start, the targets that only
+ * dead endpoints have begin as "down".
  *
  * Otherwise this server would abstain until its probes have failed again, and a single success would bring the endpoint back.
  */

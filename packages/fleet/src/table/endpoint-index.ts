@@ -217,7 +217,7 @@ function watchOne(
   return { index, id, rule, positions, counting }
 }
 
-/** The state of an endpoint by one row of results. */
+/** Returns the state of an endpoint, by its rule and one list of target states. */
 export function stateOn({ rule, positions }: IndexedEndpoint, states: Uint8Array): TargetState {
   return evaluateRule(rule, ({ target }) => states[positions.get(target)!] as TargetState)
 }

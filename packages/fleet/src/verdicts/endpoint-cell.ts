@@ -6,7 +6,7 @@ import { addMs, earlierOf, elapsedMs, type LivedTime, LONG_AGO, laterOf, NO_END 
 import type { EndpointRecord } from './records/endpoint-record.ts'
 import { Shed } from './records/move.ts'
 
-/** Everything that determines the cell of one endpoint in one view. */
+/** Everything that determines the health of one endpoint in one view. */
 export interface CellSource {
   readonly state: TargetState
   readonly memory: EndpointMemory
@@ -186,7 +186,7 @@ export function verdictOfState(state: TargetState): Verdict {
   return isUpState(state) ? Verdict.up : Verdict.down
 }
 
-/** Applies an override to a cell. */
+/** Applies an override to the health of an endpoint. */
 export function underOverride(cell: EndpointHealth, override: Override | undefined): EndpointHealth {
   if (override === undefined) return cell
   const { action, percent = 100 } = override

@@ -25,7 +25,10 @@ export function putOnTrial(
   }
 }
 
-/** The endpoint with a rule that always gives its verdict; undefined if it is not held. */
+/**
+ * Returns the endpoint with a rule that always gives its present verdict, while a revision on trial has changed its checks; otherwise
+ * undefined.
+ */
 export function findHeld(endpoint: IndexedEndpoint, record: EndpointRecord): IndexedEndpoint | undefined {
   // What a source reports is not on trial.
   if (isUnready(endpoint.rule)) record.isOnTrial = false

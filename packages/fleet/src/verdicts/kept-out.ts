@@ -4,7 +4,10 @@ import { BEAT_MS, maxOf } from '@windrose/system'
 import type { EndpointIndex, IndexedEndpoint } from '../table/endpoint-index.ts'
 import type { VerdictInputs } from './write-table.ts'
 
-/** Tells whether an operator keeps all clients off an endpoint. Its cell does not show a drain beside a hold of manual failback. */
+/**
+ * Returns a test of whether an operator keeps all clients off an endpoint. Its health does not show a drain beside a hold of manual
+ * failback.
+ */
 export function findKeptOut(overrides: readonly Override[], timeMs: number, teamOf: TeamOf): (id: string) => boolean {
   let overrideOf: ReturnType<typeof rankOverrides> | undefined
   return (id) => {

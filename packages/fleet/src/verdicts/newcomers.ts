@@ -18,17 +18,17 @@ export interface PlacedEndpoint {
   readonly record: EndpointRecord
 }
 
-/**
- * Ends the warm-up of a new endpoint if it is over. A newcomer is warm when its ramp is over. One that has fallen since has the ramp of a
- * recovery.
- */
+/** Ends the warm-up of a new endpoint once its ramp is over. One that has gone down since has the ramp of a recovery instead. */
 export function endWarmUp(record: EndpointRecord, rampMs: number, now: LivedTime): void {
   const { memory } = record
   const isOver = memory.verdict === TargetState.up && elapsedMs(memory.turnedAt, now) >= rampLengthMs(rampMs)
   if (isOver || rampMs === 0 || returnedAt(memory) !== LONG_AGO) record.warmBefore = undefined
 }
 
-/** Follows a change of some rows, which `were` and `are` these endpoints. Returns the rows whose ramp has ended by it. */
+/**
+ * Starts and ends the warm-up of new endpoints, after some rows have changed from `were` to `are`. Returns the rows whose ramp has ended by
+ * that.
+ */
 export function followNewcomers(
   { services, health: { rampMs } }: EndpointIndex['configuration'],
   rows: readonly EndpointRecord[],

@@ -192,7 +192,7 @@ export function isInMinority({ vantages }: Contact): boolean {
   return 2 * vantages.punctual < vantages.known
 }
 
-/** Whether these vantages can speak for the fleet. */
+/** Whether these vantages are enough to speak for the fleet. */
 export function areMostWitnesses(names: readonly string[], { vantages }: Contact): boolean {
   return 2 * names.length > vantages.witnesses
 }

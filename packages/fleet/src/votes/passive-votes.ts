@@ -18,8 +18,8 @@ export interface MarkedVote extends Vote {
 }
 
 /**
- * The ids of the marked targets that most vantages see alive, whether as active or as passive. So a target does not seem dead while
- * the vantages learn of a switchover one by one. The global view comes first, then those of `vantages`.
+ * Returns the ids of the passive targets that most vantages see alive, whether as active or as passive. So a target does not seem dead
+ * while the vantages learn of a switchover one by one. The global view comes first, then those of `vantages`.
  */
 export function countMarks(
   voters: readonly MarkedVote[],

@@ -18,9 +18,10 @@ interface Presence {
 }
 
 /**
- * A peer that returns may have been behind a broken link, or have an old disk, and calls endpoints down until it has seen them
- * rise. So the failures that it brings along do not count against somebody's "up" for as long as a rise takes. New failures count at once,
- * and so do those that it had reported before it left: a peer that pauses again and again would otherwise never be heard.
+ * Ignores for a while the old failures that a returning server or agent reports. A peer that returns may have been behind a broken link, or
+ * have an old disk, and calls endpoints down until it has seen them rise. So the failures that it brings along do not count against
+ * somebody's "up" for as long as a rise takes. New failures count at once, and so do those that it had reported before it left: a peer that
+ * pauses again and again would otherwise never be heard.
  */
 export class ReturningPeers {
   #presences: ReadonlyMap<string, Presence> = new Map()

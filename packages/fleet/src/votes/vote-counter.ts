@@ -32,7 +32,7 @@ import type { ScoreReport } from './samples/score-votes.ts'
 import type { StepVotes } from './tally.ts'
 import { UnreachedTargets } from './unreached-targets.ts'
 
-/** A process that votes. This server has no key. */
+/** A server or agent that votes, with its results. The key is undefined for this server. */
 export interface Voter extends MarkedVote {
   readonly key: string | undefined
   readonly name: string

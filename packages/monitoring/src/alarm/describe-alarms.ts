@@ -7,7 +7,7 @@ import { clientsKey, type FailingGroup } from './failing-clients.ts'
 import type { ClientGroup, GroupReading, ServiceReading } from './read-answers.ts'
 import type { AnswerReadings } from './readings.ts'
 
-/** Clients whose answers (A5) or requests (A9) fail now, or for whom the alarm has not ended yet. */
+/** An alarm about clients whose answers (A5) or requests (A9) fail now, or for whom it has not ended yet. */
 export interface Alarm extends Pick<GroupReading, 'family' | 'area'> {
   readonly kind: 'answers_failing' | 'requests_failing'
   readonly service: string

@@ -14,7 +14,7 @@ interface Sources {
   readonly listAliases: AliasLister
 }
 
-/** The report of the command, and the days and minutes of the dashboard. */
+/** Adds the routes of availability: the report of the command, and the days and minutes of the dashboard. */
 export function addAvailabilityRoutes({ routes, served, host, fleet, id }: Server, sources: Sources): void {
   const { recorder, exchange, listAliases } = sources
   const origin = { basis: 'probes', estimatedBy: id } as const

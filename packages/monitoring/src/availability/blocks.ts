@@ -14,14 +14,17 @@ export interface TimeBlock {
   readonly tally: AvailabilityTally
 }
 
-/** A row with its times. The blocks are in order, do not overlap, and are at least one. */
+/** One service's day of availability, in blocks of time. The blocks are in order, do not overlap, and are at least one. */
 export interface BlockRow extends Omit<ServiceDay, 'tally'> {
   readonly blocks: TimeBlock[]
 }
 
 /** The length of the shortest block. */
 export const SLOT_MS = 10_000
-/** The most blocks in a row. A gap leaves small blocks around it. Beyond this number, the smallest ones merge with their gaps. */
+/**
+ * The most blocks of time in one service's day. A gap leaves small blocks around it. Beyond this number, the smallest ones merge with their
+ * gaps.
+ */
 export const BLOCKS_MAX = 32
 
 /** The start of the slot of a time. */

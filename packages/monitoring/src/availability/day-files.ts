@@ -11,7 +11,10 @@ export const DAYS_KEPT = 400
 const UNPACKED_OCTETS_MAX = 256 * 1024 * 1024
 const FOREIGN_OCTETS_MAX = 64 * 1024 * 1024
 
-/** One compressed file for each day, with a line for each row. The methods reject if the disk fails. */
+/**
+ * Reads and writes the history of availability: one compressed file for each day, with a line for each service. The methods reject if the
+ * disk fails.
+ */
 export class DayFiles {
   readonly folder: string
   readonly #host: Pick<Host, 'clock' | 'disk' | 'compression'>

@@ -34,7 +34,10 @@ export interface Gaps {
 const OPEN_DAYS_MAX = 7
 const ROWS_MAX = 100_000
 
-/** The rows of all days, from memory and from files. A file is always replaced as a whole, so a repeated write counts nothing twice. */
+/**
+ * The availability of all services on all days, from memory and from files. A file is always replaced as a whole, so a repeated write
+ * counts nothing twice.
+ */
 export class AvailabilityDays {
   /** Grows whenever the counting moves to another day, or another day changes. In between, the totals of those days stay the same. */
   moves = 0

@@ -17,7 +17,7 @@ import type { FoundNote } from '@windrose/fleet'
 import { minOf } from '@windrose/system'
 import { AgentEnds } from './agent-ends.ts'
 
-/** Scans again, for `windrose check --production`. */
+/** Reads the ends of all certificates again, for `windrose check --production`. */
 export type ReadEnds = () => Promise<Pick<SetupBody, 'certificates' | 'otherCertificates' | 'tokens'>>
 
 /**

@@ -21,8 +21,8 @@ export type DelegationState = (typeof DELEGATION_STATES)[number]
 export const DELEGATION_STATES = ['sound', 'broken', 'elsewhere', 'gone'] as const
 
 /**
- * Asks servers of the parent until two agree, because one may lag or lie. If no two do, the standing is undefined. A parent's only
- * server is believed. Rejects if none answers. `before` is undefined if the zone was never delegated here.
+ * Asks servers of the parent until two agree, because one may lag or lie. If no two do, the state is undefined. A parent's only server is
+ * believed. Rejects if none answers. `before` is undefined if the zone was never delegated here.
  */
 export async function readDelegationState(
   zone: DelegatedZone,

@@ -22,7 +22,7 @@ export async function provePresent(
   }
 }
 
-/** The proofs, with `survives` held against the present load. `coming` need not be in force yet. */
+/** Returns the proofs of the guarantees, with `survives` held against the present load. `coming` need not be in force yet. */
 export function withPresentLoad(
   { fleet, served, host }: Pick<Server, 'fleet' | 'served' | 'host'>,
   proofs: readonly GuaranteeProof[],

@@ -50,7 +50,7 @@ export interface ComputedMoves {
   readonly weighted: { readonly by: ClientWeight; readonly units: number; readonly moves: Moves }
 }
 
-/** A pool that clients avoid, with what it suffers. */
+/** A pool that clients avoid, with its failure. */
 export interface AvoidedPool extends PoolHarm, PoolId {
   /** Whether some of its endpoints are up, but too few for `panic` or `min_healthy`, or none of one family. */
   readonly isPartial: boolean

@@ -2,9 +2,9 @@ import type { ServerBase } from '@windrose/core'
 import { maxOf } from '@windrose/system'
 
 /**
- * Tells whether the queries of resolvers have stopped. A pause counts once it is longer than the last QUERIES queries took
- * together, and much longer than the recent pauses. So the usual pauses of a quiet zone, or those between bursts, do not count. A
- * server that has never had so many queries has no clients to lose.
+ * Tells whether the queries of resolvers have stopped. A pause counts once it is longer than the last QUERIES queries took together, and
+ * much longer than the recent pauses. So the usual pauses of a quiet zone, or those between bursts, do not count. A server that has never
+ * had so many queries has no clients to lose.
  *
  * That time is saved, because a wrong firewall rule often comes with a reboot.
  */

@@ -32,7 +32,7 @@ export interface Finding extends Harm {
   readonly about: About
 }
 
-/** All harms of an alert. */
+/** Lists all failures that an alert is about. */
 export function harmsIn({ findings, incident }: Alert): readonly Harm[] {
   return findings ?? harmsOf(incident)
 }

@@ -3,7 +3,10 @@ import { minOf } from '@windrose/system'
 import type { HurtService, Incident } from '../incidents/incident.ts'
 import { type IncidentPeriod, isOngoing } from '../incidents/periods.ts'
 
-/** The worst first. A pool that is `down` is also `partial`, so that its recovery, one endpoint after the other, is no news. */
+/**
+ * The kinds of failure that people are told of, the worst first. A pool that is `down` is also `partial`, so that its recovery, one
+ * endpoint after the other, is no news.
+ */
 export const HARM_KINDS = ['no_address', 'down', 'partial'] as const
 
 /** One failure within an incident that people must be told of, such as a pool that is down. */
@@ -25,7 +28,7 @@ export interface Harm {
   readonly isUnreliable?: boolean
 }
 
-/** All harm that an incident has done. */
+/** Lists all failures of pools and clients in an incident. */
 export function harmsOf({ services }: Incident): readonly Harm[] {
   if (!KNOWN.has(services)) {
     const unreliable = services.flatMap(({ outages = [] }) =>

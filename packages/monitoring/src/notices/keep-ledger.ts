@@ -4,7 +4,10 @@ import { readLedgerOfHistory } from '@windrose/migrations'
 import type { NoticeLedger } from './ledger.ts'
 import { readSentNotices, type SentNotices } from './sent-notices.ts'
 
-/** Carries the ledger over a restart, in `notices.json`. If that has no entries, it resolves to those in the history. */
+/**
+ * Saves the record of sent notices in `notices.json`, and restores it after a restart. If that file has no entries, it resolves to those in
+ * the history.
+ */
 export async function keepLedger(server: Server, history: History, ledger: NoticeLedger): Promise<SentNotices> {
   const { lifecycle, log } = server
   const file = server.stateFile('notices.json')

@@ -124,5 +124,5 @@ function withoutOldEnds(all: SentNotices): SentNotices {
 }
 
 const HARMS_MAX = 20
-/** The most ends that the ledger keeps. */
+/** The most ended topics that the record of sent notices keeps. */
 export const ENDS_MAX = 2000

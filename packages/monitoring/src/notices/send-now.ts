@@ -113,9 +113,9 @@ export function whenSure({ kind, isRecalled, removedAt }: Grounds, { contact, re
   )
 }
 
-/** The first server sends a page at the latest so long after it has seen the harm (EA1). */
+/** The longest time from seeing a failure until the first server sends its page (EA1). */
 export const DEADLINE_MS = 130_000
-/** The time that each server waits for each one that ranks before it. */
+/** How long a server delays a notice for each server that ranks before it, and so should send first. */
 export const RANK_MS = 30_000
 /** A server often returns with its site. Another one that has not heard it yet sends the same end, and reports that by this time. */
 const HEARD_MS = 6000

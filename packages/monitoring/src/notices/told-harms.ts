@@ -19,8 +19,8 @@ interface Told {
 }
 
 /**
- * The difference between the harm that this server sees, and what one receiver was told by any server. Harm that returns is news
- * again. From its third time on it flaps, and is news once in FLAPPING_MS.
+ * Tracks the difference between the failures that this server sees, and those that one receiver was told of by any server. A failure that
+ * returns is news again. From its third time on it flaps, and is news once in FLAPPING_MS.
  */
 export class ToldHarms {
   news: readonly Harm[] = []
@@ -189,7 +189,7 @@ const COVERED_MS = 12_000
 /** The same for a finding that `isAverage`. */
 const AVERAGE_MS = 180_000
 const FLAPPING_TIMES = 3
-/** The time for which a harm that flaps is no news. */
+/** The time for which a failure that flaps is not reported again. */
 export const FLAPPING_MS = 900_000
-/** Another server may see harm, or its end, this much earlier. */
+/** How much earlier another server may see a failure, or its end. */
 export const AGREE_MS = 30_000

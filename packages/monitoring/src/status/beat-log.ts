@@ -15,7 +15,9 @@ interface Beat {
   readonly failed: ReadonlyMap<string, ReadonlySet<string>>
 }
 
-/** How each voting process saw the targets in the last ten minutes. People see patterns in it that a single verdict hides. */
+/**
+ * Records how each voting server and agent saw the targets in the last ten minutes. People see patterns in it that a single verdict hides.
+ */
 export class BeatLog {
   readonly #fleet: Pick<Fleet, 'voters' | 'endpointIndex'>
   readonly #beats: Beat[] = []

@@ -47,7 +47,7 @@ export interface NoticeSample {
   readonly breaks: (why: string) => Ruling
 }
 
-/** Origins and callers cause these problems, so they can outlast all faults. */
+/** The kinds of notice that origins and callers cause, so that they can outlast all faults. */
 export const OF_ANSWERS: readonly ArrivedNotice['kind'][] = [
   'answers_failing',
   'requests_failing',
@@ -66,7 +66,7 @@ export function unreachedIn({ text }: ArrivedNotice): readonly string[] {
   return /cannot reach (.+?)(, and has| \()/.exec(text)?.[1]?.split(/, | and /) ?? []
 }
 
-/** Some kinds name their services only in the text. */
+/** Whether a notice names a service. Some kinds do that only in their text. */
 export function namesService({ text, harms }: ArrivedNotice, name: string): boolean {
   return harms.some(({ service }) => service === name) || new RegExp(`\\b${name}\\b`).test(text)
 }
@@ -83,9 +83,9 @@ export function openPages(world: World): readonly ArrivedNotice[] {
   return notices.filter((notice, i) => i > (ends.get(topicOf(notice)) ?? -1))
 }
 
-/** The fault of a whole site has been paged by then. */
+/** The time within which the fault of a whole site is paged. */
 export const PAGED_MS = 42_000
-/** How long each server waits for the one that ranks before it. */
+/** How long a server delays a page for each server that ranks before it, and so should send first. */
 export const RANK_MS = 30_000
 
 /** Whether `a` sends a notice before `b` does. Servers take their turns in the order of `vantage/name` (EA1). */

@@ -28,7 +28,7 @@ const SCENES: Readonly<Record<string, Scene>> = {
   '1 % errors, an interval of 30 s without quick samples': { share: 0.01, check: { ...PLAIN, interval: '30s' } },
 }
 
-/** How many of twenty releases pass their first site, and how long after their commands. */
+/** Measures how many of twenty releases pass their first site, and how long after their commands. */
 export async function* deployFigures(seed: number): AsyncGenerator<string> {
   for (const [name, { share, endpoints = 1, sites, check = {} }] of Object.entries(SCENES)) {
     const history = initFleet(seed, 2 * TIMEOUT_MS, sites)

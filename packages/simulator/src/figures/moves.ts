@@ -40,7 +40,7 @@ export async function playForPages(history: SimulatedHistory): Promise<readonly 
   return pages
 }
 
-/** `mean 4.5, at most 7`. */
+/** Formats the mean and the maximum of some values: `mean 4.5, at most 7`. */
 export function formatSpread(values: readonly number[], unit = ''): string {
   const mean = values.reduce((sum, value) => sum + value, 0) / values.length
   return `mean ${mean.toFixed(1)}${unit}, at most ${values.reduce((most, value) => Math.max(most, value), 0)}${unit}`

@@ -1,7 +1,7 @@
 import { addToScore, type FailureScore, hasVerdict } from '@windrose/health'
 import { RandomStream } from '../random-stream.ts'
 
-/** The scoring code alone, second by second: how often chance makes a pool unreliable. Clients leave at most so often. */
+/** Measures, with the scoring code alone and second by second, how often chance makes a pool unreliable. Clients leave at most so often. */
 export async function* noiseFigures(seed: number): AsyncGenerator<string> {
   for (const share of [0.02, 0.03, 0.05]) {
     const [quick, regular] = [true, false].map(

@@ -7,8 +7,8 @@ import { type LivedTime, LONG_AGO, NO_END } from '@windrose/system'
 type Invariants = Readonly<Record<string, boolean>>
 
 /**
- * A server updates only the records that it thinks have changed. This derives each from the table again, and names the first invariant
- * that does not hold. Unlike the judges, it looks inside the server.
+ * Checks the records of a server, which updates only those that it thinks have changed. It derives each from the table again, and names the
+ * first invariant that does not hold. Unlike the judges, it looks inside the server.
  */
 export function findBrokenRecord(fleet: Fleet): string | undefined {
   for (const [subject, invariants] of listInvariants(fleet))

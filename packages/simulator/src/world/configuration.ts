@@ -143,7 +143,7 @@ function sayUnchecked(service: object): object {
   return Object.values(pools).every((pool) => 'service' in pool) ? service : { ...service, checks }
 }
 
-/** A check with these keys has the defaults of windrose, whatever the layout says. */
+/** The keys that give a check the defaults of windrose, whatever the layout says. */
 export const DEFAULT_KEYS: object = Object.fromEntries(
   ['down_after', 'fast_interval', 'when_unreliable', 'keep_connection'].map((key) => [key]),
 )

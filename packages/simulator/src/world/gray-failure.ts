@@ -1,5 +1,5 @@
 /**
- * Hits each request to an address by chance, independently of the others.
+ * A partial failure that hits each request to an address by chance, independently of the others.
  *
  *   errors     the response is an error
  *   timeouts   the connection is accepted, and no response comes

@@ -179,9 +179,9 @@ export class Network {
   }
 }
 
-/** Endpoints listen on all ports but this one. */
+/** The only port on which simulated endpoints do not listen. */
 export const CLOSED_PORT = 1
-/** A firewall lets only the first site reach this port. */
+/** A port that a firewall lets only the first site reach. */
 export const FIRST_SITE_PORT = 2
 
 /** The true time of day at the start of each history: shortly before a midnight, when daily work is done. */

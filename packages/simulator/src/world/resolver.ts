@@ -20,7 +20,7 @@ import { ZONE } from './configuration.ts'
  * What other name servers see of a server: answers of any type, and the copy of the zone. Records are lines: `www 192.0.2.1`.
  */
 
-/** The apex has an empty label. Undefined if the server does not answer. */
+/** Sends a query for a label of the zone to a server. The apex has an empty label. Undefined if the server does not answer. */
 export function resolve(
   server: ServerMachine,
   label: string,

@@ -147,7 +147,7 @@ export async function exchange(
   return response && (parseMessage(response) as Message)
 }
 
-/** A caller gives up after this time. */
+/** The time after which a caller gives up. */
 export const CALL_MS = 5000
 
 function send<T>(

@@ -9,7 +9,7 @@ export type PackedMarks = Readonly<Record<string, string>>
 /** The passive targets of a process that has none. */
 export const NO_MARKS: ReadonlySet<string> = new Set()
 
-/** Packs the ids of passive targets for a beat. Gives undefined if the lists have none of them, so that other fleets send nothing. */
+/** Packs the ids of passive targets for a heartbeat. Gives undefined if the lists have none of them, so that other fleets send nothing. */
 export function packMarks(lists: readonly TargetList[], passive: ReadonlySet<string>): PackedMarks | undefined {
   const packed = lists.flatMap((list) => {
     const positions = [...passive].flatMap((id) => positionsIn(list).get(id) ?? [])
@@ -21,7 +21,7 @@ export function packMarks(lists: readonly TargetList[], passive: ReadonlySet<str
   return packed.length === 0 ? undefined : Object.fromEntries(packed)
 }
 
-/** The ids of the passive targets. Skips unknown lists and malformed marks. */
+/** Unpacks the ids of the passive targets from a heartbeat. Skips unknown lists and malformed entries. */
 export function unpackMarks(
   packed: PackedMarks | undefined,
   listOf: (hash: string) => TargetList | undefined,

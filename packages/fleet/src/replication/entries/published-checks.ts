@@ -2,7 +2,10 @@ import { asksApplication, type Check, createTargetList, type ProbeTarget, type T
 import { AGENT_PARTS } from '@windrose/store'
 import { type ForeignFields, fieldsOf } from './fields-of.ts'
 
-/** The part `checks` of a server. Each check stands once, and targets have its position. */
+/**
+ * Converts a server's targets to the form in which it publishes them, as the part `checks`. Each check stands once, and targets refer to it
+ * by position.
+ */
 export function toPublishedChecks(list: TargetList, targets: readonly ProbeTarget[]): object {
   const positions = new Map<string, number>()
   const short = targets.map((target) => {

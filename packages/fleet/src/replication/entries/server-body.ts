@@ -34,7 +34,7 @@ export interface StoreDenial {
   readonly user: string
 }
 
-/** The body of a beat of a server. An agent sends only the first fields, up to `behind`. */
+/** The body of a server's heartbeat. An agent sends only the first fields, up to `behind`. */
 export interface ServerBody {
   /** Whether the process was stopped on purpose, so that it is not reported as lost. */
   readonly left?: boolean

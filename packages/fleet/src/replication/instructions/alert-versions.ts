@@ -6,7 +6,7 @@ import { formatOverrideTarget } from '@windrose/text'
 /** The suffixes of the author's name with which an alert's drain is cleared. A clearing without one is an operator's. */
 export const ALERT_ENDS = { replaced: ' (drain renewed)', resolved: ' (alert resolved)' } as const
 
-/** How such a drain has ended; undefined if it is not cleared. */
+/** Returns how the drain of an alert has ended; undefined if it is not cleared. */
 export function alertEndOf(clearing: Clearing | undefined): keyof typeof ALERT_ENDS | 'undrained' | undefined {
   if (clearing === undefined) return undefined
   if (clearing.by.endsWith(ALERT_ENDS.replaced)) return 'replaced'

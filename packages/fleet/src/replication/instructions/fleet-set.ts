@@ -20,7 +20,7 @@ import { Countdowns, PUBLISHED_ENDS, type PublishedEnds } from './countdowns.ts'
 import type { ClockLead, PeerUptimes } from './peer-uptimes.ts'
 import { isClearing } from './read-instruction.ts'
 
-/** The form in which servers exchange a set and keep it on disk. */
+/** The form in which servers exchange a set of instructions, and keep it on disk. */
 export interface SavedSet<T extends Instruction> {
   readonly made: readonly T[]
   /** Entries that begin later. They move to `made` when they begin. */

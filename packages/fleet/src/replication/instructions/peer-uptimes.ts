@@ -24,7 +24,7 @@ interface Measured {
   readonly epoch: number
 }
 
-/** Relates the monotonic clocks of the other servers to this one, by the uptimes in their beats. */
+/** Relates the monotonic clocks of the other servers to this one, by the uptimes in their heartbeats. */
 export class PeerUptimes {
   readonly #clock: Pick<Clock, 'monotonicMs' | 'wallMs'>
   #measured: ReadonlyMap<string, Measured> = new Map()

@@ -5,7 +5,10 @@ import { minOf } from '@windrose/system'
 /** The fields of another process's entry that a reader of keyed data needs. */
 export type KeyedEntries = Pick<PeerEntry, 'start' | 'incarnation' | 'parts' | 'versions'>
 
-/** Reads the map of one `KeyedWriter`. In whatever order the levels arrive, a key never goes back to an older value. */
+/**
+ * Reads the map that one `KeyedWriter` publishes in several parts. In whatever order the parts arrive, a key never goes back to an older
+ * value.
+ */
 export class KeyedReader {
   readonly #names: readonly string[]
   readonly #prefix: string

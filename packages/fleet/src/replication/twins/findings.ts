@@ -4,7 +4,7 @@ import type { ServerBody } from '../entries/server-body.ts'
 /** The fields of a heartbeat that report on single targets, by their ids. */
 export type TargetFindings = Pick<ServerBody, 'counted' | 'early' | 'sampled'>
 
-/** The further ids for which something counts that was found under one id. */
+/** Gives the ids that a target has with other timings of its check, for which its results count too. */
 export type TwinsOf = (id: string) => readonly string[]
 
 /** Returns the ids of targets, followed by those of their twins: the same targets with another timing. */

@@ -94,7 +94,10 @@ export function isInMaintenance({ maintenanceUntil }: EndpointRecord): boolean {
   return maintenanceUntil !== undefined
 }
 
-/** The next `maintenanceUntil`. `riseMs` is the time that its checks need to see a repair. */
+/**
+ * Returns until when an endpoint that was drained may stay down without counting as failed. `riseMs` is the time that its checks need to
+ * see a repair.
+ */
 export function nextMaintenance(record: EndpointRecord, riseMs: () => number, now: LivedTime): LivedTime | undefined {
   const { memory, keptOutUntil, maintenanceUntil = LONG_AGO } = record
   if (isAlive(memory)) return undefined
@@ -103,12 +106,12 @@ export function nextMaintenance(record: EndpointRecord, riseMs: () => number, no
   return now < maintenanceUntil ? maintenanceUntil : undefined
 }
 
-/** The episode of its pool. */
+/** Returns the present or latest time in which an endpoint's pool was unreliable. */
 export function episodeOf({ pool, family }: EndpointRecord): UnreliableEpisode | undefined {
   return pool[family].episode
 }
 
-/** Until when clients avoid it because it, or its pool, is unreliable. */
+/** Returns until when clients avoid an endpoint because it, or its pool, is unreliable. */
 export function avoidedUntil({ pool, family, move, isLeftOut }: EndpointRecord): LivedTime {
   return laterOf(ejectedUntil(pool[family].move), isLeftOut ? ejectedUntil(move) : LONG_AGO)
 }

@@ -20,7 +20,7 @@ export interface ClientMove {
   readonly lost: string
 }
 
-/** Bars a state that was tried and had to be taken back, for some time. */
+/** A time for which a share of moved clients is not tried again, because that move had to be taken back. */
 export interface Backoff {
   readonly shed: Shed
   /** The requests that failed in it, as a share of those of the place's own clients. */

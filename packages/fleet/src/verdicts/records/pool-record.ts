@@ -43,7 +43,7 @@ export interface PendingFailover {
   readonly roundMs: number
 }
 
-/** The failover of a pool while no later tier is better. */
+/** A pending failover that has no time yet, because no later tier is better. */
 export const UNSCHEDULED: PendingFailover = { at: NO_END, latestAt: NO_END, roundMs: 0 }
 
 /** The addresses of one family in a pool. The families fail separately. */
@@ -106,10 +106,10 @@ export interface UnreliableEpisode<Memory = EndpointMemory> {
 
 /** The name of the view of all vantages together. */
 export const GLOBAL = ''
-/** The memory of something that has not fallen lately. */
+/** The memory of an endpoint or pool that is up, and has not been down lately. */
 export const STEADY_MEMORY: EndpointMemory = { ...NO_MEMORY, verdict: TargetState.up }
 
-/** A family before its first step. */
+/** The record of a pool's address family before its first step. */
 export const UNSEEN_FAMILY: FamilyRecord = {
   state: 'open',
   since: PROCESS_START,
@@ -138,7 +138,7 @@ export function createPoolRecord(name: string, site: string): PoolRecord {
   }
 }
 
-/** `service/site family`, as the state file and overloads name the addresses of one family. */
+/** Returns `service/site family`, the key of a pool's addresses of one family in the state file and in overloads. */
 export function familyKey(pool: PoolRecord, family: Family): string {
   return `${pool.name} ${family}`
 }
@@ -153,7 +153,7 @@ export function isPoolExcused({ keptOutUntil, isInMaintenance }: PoolRecord): bo
   return keptOutUntil === NO_END || isInMaintenance
 }
 
-/** When something that has fallen begins to get its clients back. */
+/** Returns when an endpoint or pool that was down begins to get its clients back. */
 export function returnsAt(memory: EndpointMemory = STEADY_MEMORY): LivedTime {
   return memory.verdict === TargetState.down ? NO_END : returnedAt(memory)
 }
@@ -171,7 +171,7 @@ export function isEpisodeOpen(episode: UnreliableEpisode | undefined): boolean {
   return episode?.memory.verdict === TargetState.down
 }
 
-/** Whether only quick samples have found it unreliable, which may be a mere burst. */
+/** Whether only quick samples have found a pool unreliable, which may be a mere burst. */
 export function isEpisodeEarly(episode: UnreliableEpisode | undefined): boolean {
   return episode?.isEarly === true
 }

@@ -26,7 +26,7 @@ import {
   UNSEEN_FAMILY,
 } from './pool-record.ts'
 
-/** One pool, after its endpoints were written. */
+/** The health of one pool's endpoints, after a step has written it. */
 export interface PoolSnapshot {
   readonly service: Service
   readonly position: number

@@ -151,7 +151,7 @@ export interface ComparisonEvidence extends Pick<ClientMove, 'lost'> {
   readonly now: LivedTime
 }
 
-/** Whether the last move is so recent that the opposite one would take it back. */
+/** Whether the last move of clients is so recent that the opposite one would count as taking it back. */
 export function isRecentMove({ at }: ClientMove, now: LivedTime): boolean {
   return elapsedMs(at, now) < RECENT_MS
 }

@@ -7,8 +7,9 @@ import { type EndpointRecord, isKeptOut } from '../records/endpoint-record.ts'
 import type { HealthRecords } from '../records/records.ts'
 
 /**
- * Excuses the failure scores that endpoints collect during a drain. Probers know nothing of drains, and go on while an operator works. Such
- * a score is excused until it has had the time to decay, or until the failures are seen to go on after the drain.
+ * Decides which failure scores do not count, because endpoints collected them during a drain. Probers know nothing of drains, and go on
+ * while an operator works. Such a score is excused until it has had the time to decay, or until the failures are seen to go on after the
+ * drain.
  */
 export class DrainExcuses {
   /** The probes of the excused endpoints since their drains have ended. */

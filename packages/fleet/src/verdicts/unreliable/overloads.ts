@@ -109,7 +109,10 @@ export class Overloads {
   }
 }
 
-/** A pool that sheds clients shares them too. That lasts once it has failed twice more with all of them. */
+/**
+ * Returns the overload of a pool that has given up a part of its clients, because it shares them too. That lasts once it has failed twice
+ * more with all of them.
+ */
 export function sheddingOf(
   members: PoolEndpoints,
   takers: readonly PoolEndpoints[],

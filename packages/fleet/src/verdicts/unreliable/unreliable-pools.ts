@@ -18,8 +18,8 @@ import type { PoolEndpoints } from './pool-grades.ts'
 import { createScoringContext, type ScoringContext } from './scoring-context.ts'
 
 /**
- * Finds what is up, but fails a steady share of its probes (C8, C11, C13). Read `comparison.ts` first. Each look decides
- * three things, in this order.
+ * Finds the pools and machines that are up, but fail a steady share of their probes (C8, C11, C13). Read `comparison.ts` first. Each update
+ * decides three things, in this order.
  *
  *   machines   which endpoints a pool leaves out, by a `Comparison` with their neighbours
  *   episodes   whether a pool is unreliable by the scores of what it still hands out

@@ -13,7 +13,7 @@ export interface Samples {
   readonly share: number
 }
 
-/** How some endpoints do at present. */
+/** The recent share of failed probes of some endpoints, by vantage and in all. */
 export interface SampleSummary {
   readonly byVantage: ReadonlyMap<string, Samples>
   /** The mean of all vantages. */

@@ -185,7 +185,7 @@ function majorityOf(votes: readonly Vote[]): Vote {
   return { grade: mostAre('clean', 'reliable') ? 'reliable' : 'open', percent }
 }
 
-/** The mean of those that are above 0. */
+/** Returns the mean of the percentages that are above 0. */
 export function meanPercent(percents: readonly number[]): number {
   const some = percents.filter((percent) => percent > 0)
   return Math.round(some.reduce((sum, percent) => sum + percent, 0) / Math.max(1, some.length))

@@ -11,7 +11,7 @@ export interface AddressFailure {
   readonly excuses: Excuses
 }
 
-/** For how long all requests may fail, or half of them for twice as long, without a lasting fault. */
+/** The times for which all requests to an address may fail, or half of them for twice as long, without counting as a lasting fault. */
 export interface Excuses {
   /** A failover costs the check time, and a rolling restart at most twice that. */
   readonly restartMs: number

@@ -20,7 +20,7 @@ export interface MeterMoment {
 /** The time within which an address that leaves the answers again is in a crash loop. */
 export const RELAPSE_MS: number = 10 * MINUTE_MS
 
-/** The failed share of one client, and the timer of its page. */
+/** Measures the share of failed requests of one group of clients, and times its page. */
 export class ClientMeter {
   client: MeteredClient
   readonly caches: CachedAnswers

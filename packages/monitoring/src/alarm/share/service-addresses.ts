@@ -15,7 +15,10 @@ export interface AddressStep {
   readonly elapsedMs: number
 }
 
-/** How the checked addresses of one service have fared in one step. The others always pass, as for A5. */
+/**
+ * Measures how the checked addresses of one service have fared in one step. Unchecked ones always pass, as in the alarm for dead answers
+ * (A5).
+ */
 export class ServiceAddresses {
   /** Those that fail anywhere, or lack results, by id. */
   readonly doubtful: Map<string, { readonly endpoint: Endpoint; readonly pool: Pool }> = new Map()

@@ -34,7 +34,10 @@ export function hasNewAnswers(service: Service, present: EndpointIndex, previous
   )
 }
 
-/** The failed share of one service. Deciding takes time, so it follows its clients only after a failure or a new answer. */
+/**
+ * Measures the share of failed requests of one service. Deciding takes time, so it follows its clients only after a failure or a new
+ * answer.
+ */
 export class ServiceMeter {
   clients: readonly ClientMeter[] = []
   /** Whether its share holds until it has a failure, a new answer or a new reading. */

@@ -3,7 +3,7 @@ import { lacksContact } from '@windrose/fleet'
 import { listTimers, recallTimers } from './saved-timers.ts'
 import { FailedShares, type SharesOptions } from './shares.ts'
 
-/** Gives the shares their file and their metric. The caller gives them their beat. */
+/** Starts the estimate of failed requests, with its state file and its metric. The caller advances it. */
 export function startShares(
   server: Server,
   options: Omit<SharesOptions, 'fleet' | 'clock' | 'recalled'>,

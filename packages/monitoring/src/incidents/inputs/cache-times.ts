@@ -14,7 +14,7 @@ interface CacheTime {
 /** For each site, how long answers with it may stay in caches. */
 export type CacheTimes = ReadonlyMap<string, CacheTime>
 
-/** When all answers with a site expire that were given until `at`. Those of an earlier process may have had the longest TTL. */
+/** Returns when all answers with a site expire that were given until `at`. Those of an earlier process may have had the longest TTL. */
 export function cachedUntil(known: CacheTimes | undefined, service: Service, site: string, at: number): number {
   const { earlierUntil = 0, ttlMs = service.ttl.max * 1000 } = known?.get(site) ?? {}
   return ttlMs === 0 ? earlierUntil : Math.max(earlierUntil, at + ttlMs)

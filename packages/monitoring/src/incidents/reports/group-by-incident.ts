@@ -1,7 +1,10 @@
 import { groupOverlapping } from '../overlapping.ts'
 import type { ServerRecord } from './build-report.ts'
 
-/** Records are of the same incident if they have the same site, and their times overlap or they have the same id. Oldest first. */
+/**
+ * Groups the records of several servers by incident, oldest first. Records belong together if they have the same site, and their times
+ * overlap or they have the same id.
+ */
 export function groupByIncident(all: readonly ServerRecord[]): readonly (readonly ServerRecord[])[] {
   const sorted = [...all].sort((a, b) => a.downAt - b.downAt || (a.key < b.key ? -1 : 1))
   return [...Map.groupBy(sorted, ({ site, isClockWrong }) => `${site} ${isClockWrong}`).values()].flatMap((ofSite) => {

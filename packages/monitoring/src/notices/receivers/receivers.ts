@@ -4,7 +4,7 @@ import type { Server } from '@windrose/core'
 import type { NoticeMessage, OpenAlerts } from '../formats/format.ts'
 import { receiverFormatOf } from '../formats/formats.ts'
 
-/** Learns whether a receiver has accepted a notice. */
+/** Is told whether a receiver has accepted a notice. */
 export type OnResult = (target: NotifyTarget, failure: Error | undefined) => void
 
 interface SendOptions extends Partial<OpenAlerts> {

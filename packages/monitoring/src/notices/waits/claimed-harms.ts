@@ -33,7 +33,7 @@ export interface SharingMoment {
   readonly overrides: readonly Override[]
 }
 
-/** The pages of one topic, and those of its harms that need no page, because an open one has claimed them. */
+/** Tracks the pages of one topic, and those of its failures that need no page, because an open one already covers them. */
 export class ClaimedHarms {
   readonly #harms: ToldHarms
   #recorded: readonly RecentPage[] = []

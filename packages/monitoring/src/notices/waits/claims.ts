@@ -18,7 +18,7 @@ export interface NamedHarm {
   readonly isFlapping: boolean
 }
 
-/** The claims that an open page must have made to stand for a harm. */
+/** Returns the keys that an open page must cover, so that a failure needs no page of its own. */
 export function neededClaims({ kind, subject }: About, harm: Harm): readonly string[] {
   if (harm.kind === 'no_address') return [harm.key]
   if (kind !== 'site_down') return (harm.services ?? [harm.service]).map(errorsKey)
@@ -33,7 +33,10 @@ export function causesErrors({ about, harm, isFlapping }: NamedHarm): boolean {
   return about.kind !== 'site_down' || harm.kind === 'no_address' || isFlapping
 }
 
-/** The claims of a page. `failingPools` are those that it names as failing a share of their probes, as `service/site`. */
+/**
+ * Lists the keys of all failures that a page covers. `failingPools` are those that it names as failing a share of their probes, as
+ * `service/site`.
+ */
 export function listClaims(named: readonly NamedHarm[], failingPools: readonly string[]): readonly string[] {
   const ofPools = failingPools
     .map(parsePoolId)

@@ -48,7 +48,10 @@ export interface SharedNotice {
   readonly others: readonly Alert[]
 }
 
-/** A page names and claims what waits in other topics. A ticket wakes nobody, so it stands for nothing else. */
+/**
+ * Composes what a page says about the failures that wait in other topics, which it then covers. A ticket wakes nobody, so it stands for
+ * nothing else.
+ */
 export function composeShared(
   news: Omit<Mention, 'seenFrom'>,
   { held, waiting, shared, suspects }: PageSharing,

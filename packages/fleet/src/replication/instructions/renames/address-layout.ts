@@ -33,7 +33,7 @@ export function renamableNames(target: OverrideTarget): RenamableNames {
   }
 }
 
-/** The site, service or pool of a member, whichever `names` are one of. */
+/** Returns the site, the service or the pool of an endpoint, whichever of these `names` stand for. */
 export function unitOf({ service, site }: RenamableNames, names: RenamableNames): string {
   return `${names.service === undefined ? '' : service}/${names.site === undefined ? '' : site}`
 }

@@ -1,6 +1,8 @@
 import { hash } from 'node:crypto'
 
-/** A set of texts in four characters each: their sorted hashes. With 10,000 texts, it mistakes one in 1,700 others for one of them. */
+/**
+ * A compact set of texts: their sorted hashes, of four characters each. With 10,000 texts, it mistakes one in 1,700 others for one of them.
+ */
 export type SetDigest = string
 
 /** The digest of a set of texts. */

@@ -8,8 +8,9 @@ import { type Footprint, findTargets, followsRenames, keepFootprint, takeFootpri
 import { readTrails, type Trail, writeTrails } from './trail-notes.ts'
 
 /**
- * Shows each override under the names that its addresses have in this server's configuration (R6). The entry that servers exchange
- * never changes, and keeps its id. Each server saves and publishes its trails beside the entries.
+ * Shows each override under the names that its addresses have in this server's configuration, so that it survives a rename (R6). The entry
+ * that servers exchange never changes, and keeps its id. Beside the entries, each server saves and publishes which addresses they have
+ * covered.
  */
 export class FollowedOverrides implements SetView<Override> {
   readonly #trails = new Map<string, Trail>()

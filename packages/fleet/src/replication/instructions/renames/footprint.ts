@@ -37,7 +37,7 @@ export function followsRenames({ action, target }: Override): boolean {
   return action !== 'up' && (service ?? site) !== undefined
 }
 
-/** Records what a target covers in a layout. */
+/** Records which addresses an override's target covers in a configuration. */
 export function takeFootprint(target: OverrideTarget, layout: AddressLayout): Footprint {
   const names = renamableNames(target)
   const members = layout.within(target)
@@ -92,8 +92,8 @@ function heirsOf({ target, heirs, known }: Footprint, layout: AddressLayout): Se
 }
 
 /**
- * The targets that the footprints of an override have in a layout: those that still have their names, and those that their addresses
- * were renamed to. Empty if there are neither.
+ * Returns the targets that an override has in a configuration, by the addresses that it covered before: those that still have their names,
+ * and those that their addresses were renamed to. Empty if there are neither.
  */
 export function findTargets(
   made: Override,
