@@ -96,7 +96,9 @@ async function report(files, days) {
     isWanted: () => true,
     aliases: new Map(),
   }
-  JSON.stringify(await sumServices(new AvailabilityDays(files, console, realMachine.clock), realMachine.clock, question))
+  JSON.stringify(
+    await sumServices(new AvailabilityDays(files, console, realMachine.clock), realMachine.clock, question),
+  )
   clearInterval(timer)
   tick()
   return { ms: last - before, stallMs }

@@ -16,7 +16,7 @@ export interface DrainChange {
   readonly cleared: readonly (Clearing & { readonly override: Override })[]
 }
 
-/** The last end of each alert that any server has got, by key. */
+/** For the key of each alert, the latest "resolved" message that any server has received. */
 export type KnownEnds = ReadonlyMap<string, Pick<AlertEnd, 'end' | 'createdAt'>>
 
 /** The most alerts that a drain knows. */

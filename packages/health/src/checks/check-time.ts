@@ -17,8 +17,8 @@ export function riseTimeMs({ intervalMs, fastIntervalMs = intervalMs, timeoutMs,
 }
 
 /**
- * The check time, if an endpoint dies just before a probe, and just after one. It is for one place. Several take turns, but the site
- * may have had one of them, and their messages take time too.
+ * The shortest and the longest time in which one vantage finds an endpoint dead: if it dies just before a probe, and just after one.
+ * Several vantages need not be faster, because one of them may stand at the failed site, and their messages take time too.
  */
 export function checkTimeMs(check: Check): readonly [min: number, max: number] {
   if (check.type === 'push') return [0, check.ttlMs]
@@ -26,7 +26,7 @@ export function checkTimeMs(check: Check): readonly [min: number, max: number] {
   if (downAfterMs === undefined) {
     const stepMs = fastIntervalMs === undefined ? intervalMs : Math.max(fastIntervalMs, timeoutMs)
     const failingMs = (fall - 1) * stepMs + timeoutMs
-    // The silence of a kept connection is no failure.
+    // A timeout on a reused connection does not count as a failure, which costs one more interval.
     return [failingMs, failingMs + intervalMs * (1 + jitter + Number(check.keepConnectionMs !== undefined))]
   }
   // The runs of a command do not overlap, and the next one may begin a quarter of `down_after` late.
@@ -42,7 +42,7 @@ export function checkTimeMs(check: Check): readonly [min: number, max: number] {
 export function detectionMs(check: Check): number {
   if (check.type === 'push') return check.ttlMs
   const { intervalMs, fall, timeoutMs, downAfterMs = 0 } = check
-  // The silence of a kept connection is no failure.
+  // A timeout on a reused connection does not count as a failure, which costs one more interval.
   const onKept = check.keepConnectionMs === undefined ? 0 : 1
   return intervalMs * (onKept + Math.max(fall, probesToCover(downAfterMs, intervalMs))) + timeoutMs
 }
@@ -57,7 +57,10 @@ export function probesToCover(spanMs: number, intervalMs: number): number {
   return 1 + Math.ceil(spanMs / intervalMs)
 }
 
-/** The longest rise after the repair of a link. The probe that was under way may still fail, so the first success may take two intervals. */
+/**
+ * The longest time until a target is up after the repair of a link. The probe that was under way may still fail, so the first success may
+ * take two intervals.
+ */
 export function riseAfterCutMs({ rise, intervalMs, fastIntervalMs = intervalMs, timeoutMs }: Check): number {
   return 2 * intervalMs + (rise - 1) * Math.min(intervalMs, Math.max(fastIntervalMs, timeoutMs)) + timeoutMs
 }
@@ -67,12 +70,12 @@ export function secondResultMs({ intervalMs, jitter, timeoutMs }: Check): number
   return (2 + jitter) * intervalMs + timeoutMs + BEAT_MS
 }
 
-/** The longest time until the votes show so many probes. The vote of a place that is lost counts for a while. */
+/** The longest time until the votes reflect `probes` new results. The vote of a vantage that is lost counts for a while. */
 export function voteLagMs(check: Check, probes: number): number {
   return (check.type === 'push' ? check.ttlMs : probes * check.intervalMs + check.timeoutMs) + SILENCE_MS
 }
 
-/** The longest time until probes have changed a result, either way. Pushes are no probes. */
+/** The longest time until probes have changed a result, either way. It is 0 for a push check, which sends no probes. */
 export function turnMs(check: Check): number {
   const { type, rise, fall, intervalMs, timeoutMs } = check
   return type === 'push' ? 0 : Math.max((Math.max(rise, fall) + 1) * intervalMs + timeoutMs, detectionMs(check))

@@ -42,7 +42,7 @@ const FIRST_FAILURE_MS = 1_800_000
 const COSTLIEST = 5
 const INCIDENTS_MAX = 50
 
-/** The spans of the incidents that may still get losses, by service, in the order of the incidents. */
+/** Lists the time ranges of the incidents to which failed requests may still be attributed, by service, in the order of the incidents. */
 export function listSpans(incidents: readonly Incident[], now: number): ReadonlyMap<string, readonly IncidentSpan[]> {
   const spans = incidents
     .filter(({ upAt = now, cachesExpireAt }) => Math.max(upAt, cachesExpireAt) > now - SETTLED_MS)

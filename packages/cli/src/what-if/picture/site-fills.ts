@@ -42,7 +42,7 @@ const NOBODY: Pattern = {
   rotation: '',
 }
 
-/** The fills by site name, and their definitions. */
+/** The SVG colour or pattern of each site, and the definitions that the patterns need. */
 export class SiteFills {
   readonly #sites: readonly string[]
   readonly #prefix: string

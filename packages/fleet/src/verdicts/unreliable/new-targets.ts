@@ -3,14 +3,14 @@ import type { EndpointIndex } from '../../table/endpoint-index.ts'
 import type { PoolEndpoints } from './pool-grades.ts'
 
 /**
- * Knows the targets that have joined a pool while it is unreliable, with a new machine or a changed check. They start clean, which
- * is no sign of a repair. So each must last as long as an old score would take to decay.
+ * Tracks the targets that have joined a pool while it is unreliable, with a new machine or a changed check. Their failure scores start at
+ * zero, which is no sign of a repair. So they count towards its recovery only after the time that a bad score takes to decay.
  */
 export class NewTargets {
-  /** By id, in milliseconds of LivedClock. The targets of the first call count at once. */
+  /** By the id of a target: from when its score counts, on the LivedClock. The targets of the first call count at once. */
   #countsFrom: ReadonlyMap<string, number> | undefined
 
-  /** Returns the rows of the endpoints whose scores prove nothing yet. */
+  /** Returns the indexes of the endpoints whose scores prove nothing yet. */
   step({ endpoints, targets }: EndpointIndex, members: PoolEndpoints, now: number): ReadonlySet<number> {
     const before = this.#countsFrom
     const countsFrom = new Map<string, number>()

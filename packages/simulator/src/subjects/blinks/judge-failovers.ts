@@ -11,6 +11,9 @@ import type { InitService } from '../gray/init-fleet.ts'
  *   leaves   they leave a primary that keeps failing alone
  *   held     the primary awaits failback if, and only if, they got a later tier that worked
  *
+ * A blink is a short failure of all tiers together. The primary fails alone while all its addresses fail, and all later ones work. The
+ * exception EC14 excuses the time for which a failover waits to tell the two apart.
+ *
  * `laterMs` is how much longer than usual their check takes to see a change. The wait after a verdict is the same for all checks.
  */
 export function failoverJudge({ name, pools }: InitService, laterMs: number): (world: World) => Promise<void> {
