@@ -30,8 +30,8 @@ const FALL = 3
 const PORTS: Readonly<Record<string, number>> = { http: 80, https: 443 }
 
 /**
- * Returns the name of a check for the probe. It states its whole timing and how it counts, so that neither the defaults of windrose
- * nor a `check_defaults` change when it fails over.
+ * Adds a check for the probe to the draft, and returns its name. All its timings and thresholds are written out, so that neither the
+ * defaults of windrose nor a `check_defaults` change the time of a failover.
  */
 export function addProbe(draft: Draft, probe: Probe, origin: SourceOrigin, name?: string): string {
   const { type, port, path = '/', host, headers, tls, redirects, command, status, body, bodyLimit, source } = probe

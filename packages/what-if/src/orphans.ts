@@ -22,7 +22,9 @@ export interface Orphan extends OrphanBody {
   readonly publicMessage: string
 }
 
-/** Finds what names something that the configuration lacks, and that no source can add. A pattern names nothing. */
+/**
+ * Finds the overrides, lists and tokens that refer to something which the configuration lacks, and no source can add. Patterns are skipped.
+ */
 export function findOrphans(configuration: Configuration, referrers: Referrers): readonly Orphan[] {
   const overrides = referrers.overrides.flatMap((override) => {
     const why = findLack(configuration, override.target, referrers.configured)

@@ -16,7 +16,7 @@ export function startMigration(server: Server, history: History): void {
   else lifecycle.onRunning(run)
 }
 
-/** Resolves when every source was read, or has failed once. */
+/** Takes over what an earlier format has left on the disk and in the stores. Resolves when each of these was read, or has failed once. */
 export function migrate(server: Server, history: History, health: Health): Promise<unknown> {
   const { host, lifecycle, fleet, stateDir, stateFile, log } = server
   return new Migration({

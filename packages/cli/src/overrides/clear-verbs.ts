@@ -29,8 +29,9 @@ import { describeOverrideBody, listDistinct } from './override-verbs.ts'
 const CLEAR_BY_ID = 'run "windrose override list --api URL" for each, and then "windrose override clear ID --api URL"'
 
 /**
- * A repeated command could end the override of somebody else at a server that has the end. And a server that got the override from the
- * command, not from a store, has it under an id of its own, which no store ends.
+ * The advice for servers that have missed a clearing. It is not to run the command again: where the override is already cleared,
+ * that could clear somebody else's. And a server that got the override from the command, not from a store, has it under an id of its own,
+ * so a clearing that comes through a store misses it.
  */
 const ADVICE_TO_CLEAR: Advice = {
   running: `end it at those servers: ${CLEAR_BY_ID}`,
@@ -72,7 +73,7 @@ export async function undrain(
   input: InputOf<typeof UNDRAIN>,
   pipeline: Pipeline = realPipeline(clientOf(input)),
 ): Promise<void> {
-  // Chosen once: a server that has the end from the store would choose the drain of somebody else.
+  // Chosen once: a server that has learnt of the clearing from a store would choose the drain of somebody else.
   let meant: readonly OverrideBody[] | undefined
   const sent = await endEverywhere(pipeline, input, async (client) => {
     const listed = await client.call('GET /api/v1/overrides')
@@ -144,7 +145,7 @@ async function endSame(
     try {
       effects.push(await clear(client, { target: id }))
     } catch (error) {
-      // The store has brought its end meanwhile.
+      // The clearing has arrived through a store meanwhile.
       if (error instanceof NotFound) continue
       for (const ended of effects.flatMap(({ cleared }) => cleared)) note(`cleared: ${describeOverrideBody(ended)}`)
       throw error

@@ -56,7 +56,7 @@ export interface Baseline extends Pick<StatusBody, 'problems' | 'stores' | 'agen
   readonly isUnknown?: boolean
 }
 
-/** What to keep of a status, or of the lack of one. */
+/** Returns the parts of a server's status that are compared after a change. Without a status they are empty, and marked as unknown. */
 export function baselineOf(status: StatusBody | undefined): Baseline {
   const { problems = [], stores = [], agents = [] } = status ?? {}
   return { problems, stores, agents, isUnknown: status === undefined }

@@ -8,7 +8,11 @@ import { PLATFORM } from './editions.ts'
 import type { Listed, Shown, TeamLedger } from './ledger.ts'
 import type { Owners } from './owners.ts'
 
-/** Judges promise T4: what an owner was told is applied stays in force, or is a problem that only this owner or a dismissal ends. */
+/**
+ * Judges promise T4: a rollout that was reported as applied stays in force. Otherwise the status must report it as lost, until its owner
+ * rolls out again or somebody dismisses it. The exceptions are ER1 (trouble at the first server), ER8 (the report has ended) and ET4
+ * (overlapping requests of one owner).
+ */
 export class LossJudge {
   readonly #owners: Owners
   readonly #ledger: TeamLedger
@@ -73,7 +77,7 @@ export class LossJudge {
 
   async #fetch(world: World, { rollout: { id, content }, attempt }: Listed, at: string): Promise<void> {
     const { owner } = attempt
-    // The own files are no revision.
+    // The servers' own files are not a revision that could be fetched.
     if (this.#fetched.has(id) || content === null) return
     this.#fetched.add(id)
     const path = `${owner === PLATFORM ? 'config' : `teams/${owner}/files`}?rollout=${id}`

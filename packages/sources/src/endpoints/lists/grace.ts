@@ -59,8 +59,9 @@ export interface Replacement {
 export const BRIDGE_MS = 10_000
 
 /**
- * For each list of one listing: its endpoints, and with `heldUntil` those that it has dropped suddenly. `offsetMs` is that of the
- * SteadyClock. Standby endpoints are left to `holdDropped`, because they are not among the `endpoints` of a list.
+ * Returns the new endpoints of each list that a source has sent at once. Those that it has dropped suddenly are added, with `heldUntil`.
+ * Standby endpoints are left to `holdDropped`, because they are not among the `endpoints` of a list. `offsetMs` converts the time of the
+ * SteadyClock to the time of day. `isWhole` is true if the lists are all those of a site.
  */
 export function markHeld(
   replacements: readonly Replacement[],

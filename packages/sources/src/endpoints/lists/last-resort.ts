@@ -15,7 +15,10 @@ import { DAY_MS, remainsOf, SOURCE_LIMITS, type SourceList } from './source-list
 /** How long after the end of its lease an endpoint can be a last resort. */
 export const LAST_RESORT_MS: number = DAY_MS
 
-/** The reserve that a lease leaves when it ends at `endedAt`. Without a check, nothing would show that an endpoint is gone. */
+/**
+ * Returns the healthy endpoints that are kept as a last resort after a lease has ended at `endedAt`. Those without a check are dropped,
+ * because nothing would show that they are gone.
+ */
 export function reserveHealthy({ list, listed }: ListState, endedAt: number, health: HealthView): HeldEndpoint[] {
   const until = endedAt + LAST_RESORT_MS
   return listed
