@@ -19,9 +19,13 @@ export {
   FOLLOW_UP_MS,
   findLenientChecks,
   type GrpcCheck,
+  type HeaderExpectation,
+  HTTP_DEFAULTS,
+  type HttpAuth,
+  type HttpCheck,
+  type HttpRequestCheck,
+  type HttpsCheck,
   type IcmpCheck,
-  type LoadField,
-  type LoadFigure,
   type MysqlCheck,
   mayUseTls,
   type Octets,
@@ -34,6 +38,7 @@ export {
   PUSH_TIMING,
   RENEWALS_PER_SECOND,
   type RedisCheck,
+  type StatusRange,
   type TcpCheck,
   usesTls,
 } from './checks/check.ts'
@@ -64,15 +69,7 @@ export {
   voteLagMs,
   whileAwaited,
 } from './checks/check-time.ts'
-export {
-  type HeaderExpectation,
-  HTTP_DEFAULTS,
-  type HttpAuth,
-  type HttpCheck,
-  type HttpRequestCheck,
-  type HttpsCheck,
-  type StatusRange,
-} from './checks/http-check.ts'
+export type { LoadField, LoadFigure } from './checks/load.ts'
 export { EXPIRY_CONCERN_DAYS, type TlsOptions } from './checks/tls-options.ts'
 export {
   type EndpointMemory,

@@ -1,5 +1,4 @@
-import { type Check, OWN_HOST } from '../checks/check.ts'
-import type { HttpCheck, HttpsCheck } from '../checks/http-check.ts'
+import { type Check, type HttpCheck, type HttpsCheck, OWN_HOST } from '../checks/check.ts'
 import { makeProbeTarget, type ProbeTarget } from './probe-target.ts'
 
 /** Whether a check asks one of several applications behind a proxy. */

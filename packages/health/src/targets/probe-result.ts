@@ -1,4 +1,4 @@
-import type { LoadFigure } from '../checks/check.ts'
+import type { LoadFigure } from '../checks/load.ts'
 
 /**
  * The kinds of failure that decisions depend on. `silent`: no packet came back from the target. `closed`: the connection was refused, reset

@@ -1,7 +1,6 @@
 import { hash } from 'node:crypto'
 import type { Endpoint } from '@windrose/steering'
-import type { Check } from '../checks/check.ts'
-import type { HttpRequestCheck } from '../checks/http-check.ts'
+import type { Check, HttpRequestCheck } from '../checks/check.ts'
 
 /** One address and one check. Services that use the same ones share the target, unless the check has an `application`. */
 export interface ProbeTarget {

@@ -1,5 +1,5 @@
 import { printableText } from '@windrose/text'
-import type { LoadFigure } from '../checks/check.ts'
+import type { LoadFigure } from '../checks/load.ts'
 
 /** What a reporter knows about a target besides its state: for people, for the `latency` policy and for capacity. */
 export interface TargetDetail {
