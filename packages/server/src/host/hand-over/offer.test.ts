@@ -118,7 +118,7 @@ test('a refused upgrade gives the reason of the new process, also if the old one
   })
   const successor = `const socket = require('node:net').connect(process.argv[1])
     socket.write('{"ask":"sockets","pid":' + process.pid + '}\\n')
-    socket.once('data', () => socket.write('{"ask":"refuse","problem":"it needs a restart"}\\n', () => process.exit(3)))`
+    socket.on('data', (data) => data.includes(10) && socket.write('{"ask":"refuse","problem":"it needs a restart"}\\n', () => process.exit(3)))`
   const outcome = await requestUpgrade(stateDir, [process.execPath, '-e', successor], process.pid)
   await stop()
   rmSync(stateDir, { recursive: true })
