@@ -34,6 +34,11 @@ export class ControlRounds {
     return !this.isEmpty && !this.#control.some((address) => this.answered.has(address))
   }
 
+  /** The first few control servers, unless none has ever answered. */
+  listFirst(): readonly string[] {
+    return this.isUntested ? [] : this.#control.slice(0, ASKED_MAX)
+  }
+
   set(control: readonly string[]): void {
     if ([...control].sort().join() !== [...this.#control].sort().join()) this.#control = control
   }

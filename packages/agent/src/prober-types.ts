@@ -111,6 +111,10 @@ export interface ProberStats extends SchedulerStats {
   readonly isCut: boolean
   /** Whether no control server has ever answered, so that it may be cut off without knowing. */
   readonly isUntested?: boolean
+  /** Whether all its paths to the outside lose packets, so that its timeouts count for little. */
+  readonly isLossy?: boolean
+  /** Set while it lacks processor time: the percentage of the time in which it could not run. Probes get that time on top. */
+  readonly starvedPercent?: number | undefined
   /** The checks whose origins limit this prober. */
   readonly limited?: readonly LimitedCheck[]
   /** Durations of probes that succeeded or failed, by type of check. */

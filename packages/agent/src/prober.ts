@@ -1,10 +1,12 @@
 import { isDeepStrictEqual } from 'node:util'
 import {
   asksApplication,
+  burstMs,
   type Check,
   earlyScoreOf,
   findFront,
   findTwins,
+  hasVerdict,
   isAsPatient,
   PATTERN,
   type ProbeResult,
@@ -12,7 +14,8 @@ import {
   SUSPICION,
   TargetState,
 } from '@windrose/health'
-import { realClock, within } from '@windrose/system'
+import { realClock } from '@windrose/system'
+import { ConnectivityTest } from './connectivity-test.ts'
 import { askControl } from './control-rounds.ts'
 import { CountedFailures } from './counted-failures.ts'
 import { Fronts } from './fronts.ts'
@@ -35,6 +38,7 @@ import { DurationHistogram } from './schedule/duration-histogram.ts'
 import { discountPause, LostTime } from './schedule/lost-time.ts'
 import { Scheduler } from './schedule/scheduler.ts'
 import { Scores } from './scores.ts'
+import { Uplink } from './uplink.ts'
 
 /** Starts a prober without targets. */
 export function startProber(
@@ -69,8 +73,6 @@ export function startProber(
   const doubts: string[] = []
   let onQuickSample: SampleListener | undefined
   let isClockDoubted = false
-  let isAsking = false
-  let isStopped = false
 
   const fronts = new Fronts({
     clock,
@@ -168,6 +170,7 @@ export function startProber(
     scores.forget(id)
     limits.forget(id)
     failures.forget(id)
+    uplink.forget(id)
   }
 
   const askOtherSites = (): OtherSites =>
@@ -178,31 +181,19 @@ export function startProber(
       probe: (target, signal, hooks) => host.probe(target, surroundings, signal, hooks),
     })
 
-  /** Runs the connectivity test, if a round is due. */
-  const askControls = async () => {
-    const controls = isAsking ? [] : reporter.beginRound(clock.monotonicMs())
-    if (controls.length === 0) return
-    isAsking = true
-    const lostBefore = lost.ms
-    let answered: string | undefined
-    let sites: OtherSites | undefined
-    const endsAt = clock.monotonicMs() + CONTROL_TRIES * CONTROL_MS
-    for (let i = 0; i < CONTROL_TRIES && answered === undefined && !sites?.haveResponded && !isStopped; i++) {
-      if (i === 1 && !reporter.isUntested) sites = askOtherSites()
-      const control = controls[i % controls.length]!
-      if (await host.askControl(control, CONTROL_MS)) answered = control
-    }
-    // A firewall can make the queries fail at once. The other sites still get the time of a round.
-    const leftMs = endsAt - clock.monotonicMs()
-    if (answered === undefined && sites?.haveResponded === false && leftMs > 0 && !isStopped)
-      await within(clock, leftMs, sites.ended)
-    sites?.stop()
-    isAsking = false
-    // After a pause of this process, answers may have been missed. The next round decides.
-    if (isStopped || (answered === undefined && lost.ms - lostBefore > CONTROL_MS)) return
-    reporter.endRound(answered, clock.monotonicMs(), sites?.haveResponded)
-    showAll()
-  }
+  const connectivity = new ConnectivityTest({ host, reporter, lostMs: () => lost.ms, askOtherSites, onEnd: showAll })
+  const uplink = new Uplink({
+    clock,
+    vantage: options.vantage,
+    listControls: () => reporter.listControls(),
+    askControl: host.askControl,
+    lostMs: () => lost.ms,
+    onLossy: () => {
+      // The first timeouts came before the test had ended.
+      for (const target of targets.values())
+        if (uplink.leadsOut(target) && scores.dropSuspicion(target.id)) show(target)
+    },
+  })
 
   const ask = (target: ProbeTarget, signal: ProbeSignal, hooks: ProbeHooks): Promise<ProbeResult> =>
     host.probe(target, surroundings, signal, {
@@ -238,6 +229,7 @@ export function startProber(
     takeTurn: (target, isDue) => fronts.takeTurn(target, isDue),
     onDoubt: (id) => {
       doubts.push(id)
+      if (targets.has(id)) uplink.suspect(targets.get(id)!)
       onStateChange()
     },
     probe: async (target, signal, hooks, pace) => {
@@ -247,6 +239,7 @@ export function startProber(
       const inTurn = fronts.probe(target, hooks, (application, own) => askInTurn(application, signal, own))
       const result = await (inTurn ?? ask(target, signal, hooks))
       const counted = discountPause(result, lost.ms - lostBefore, target.check, previous, lost.busyMs - busyBefore)
+      uplink.seeResult(target, counted)
       if (pace === 'quick') return counted
       const { downAfterMs, intervalMs } = target.check
       return counters.convert(target.id, counted, clock.monotonicMs(), downAfterMs === undefined ? 0 : intervalMs / 2)
@@ -255,7 +248,8 @@ export function startProber(
     scores,
     limits,
     onSample: (target, sample, pace) => {
-      if (scores.add(target.id, sample, pace, scheduler.isCompared(target.id))) show(target)
+      if (!uplink.weighSample(target, sample)) return
+      if (scores.add(target.id, sample, pace, scheduler.isCompared(target.id), burstMs(target.check))) show(target)
       fronts.see(target, undefined)
       if (pace !== 'quick' || onQuickSample === undefined) return
       for (const id of [target.id, ...fronts.listAttached(target.id)]) onQuickSample(id, sample === 'failed')
@@ -264,17 +258,26 @@ export function startProber(
     onResult: (target, result) => {
       if (result.outcome !== 'inconclusive') observe(durations, target.check.type, result.durationMs)
       const { sweeps } = reporter
-      if (!result.isLimit) reporter.take(target, result, clock.monotonicMs())
+      const isNeeded = scheduler.isNeeded(target.id) && !hasVerdict(scores.get(target.id))
+      const judged = isNeeded ? { ...target, check: { ...target.check, rise: 1 } } : target
+      if (!result.isLimit)
+        reporter.take(judged, { ...result, silenceMs: uplink.silenceMs(target) }, clock.monotonicMs())
+      // Lost packets take a target down too, but by timeouts.
+      const isRestart = reporter.stateOf(target.id) === TargetState.down && result.durationMs < target.check.timeoutMs
+      if (result.outcome === 'success' || isRestart) scores.endRun(target.id, result.outcome === 'failure')
       hosts.take(target, result)
       details.set(target.id, addResult(details.get(target.id), result, clock.monotonicMs(), now()))
       if (reporter.sweeps === sweeps) show(target)
       else showAll()
       fronts.see(target, result.outcome)
-      if (result.outcome !== 'success' || reporter.isCut) void askControls()
+      if (result.outcome !== 'success' || reporter.isCut) void connectivity.run()
       onResult?.(target, result)
     },
   })
-  const stopRounds = clock.every(POLL_MS, askControls)
+  const stopRounds = clock.every(POLL_MS, () => {
+    void connectivity.run()
+    uplink.poll()
+  })
 
   return {
     setTargets: (all, control) => {
@@ -302,7 +305,7 @@ export function startProber(
       hosts.setTargets(targets, twins)
       showAll()
       scheduler.setTargets(scheduled)
-      void askControls()
+      void connectivity.run()
     },
     changeTargets: (all, gone) => {
       const added = all.filter(({ check }) => check.type !== 'push')
@@ -361,11 +364,13 @@ export function startProber(
       ...scheduler.stats,
       isCut: reporter.isCut,
       isUntested: reporter.isUntested,
+      isLossy: uplink.isLossy,
+      starvedPercent: lost.starvedPercent,
       limited: limits.listChecks(targets),
       durations: [...durations].map(([type, histogram]) => ({ type, ...histogram.counts })),
     }),
     stop: async () => {
-      isStopped = true
+      connectivity.stop()
       stopRounds()
       scheduler.stop()
       failures.stop()
@@ -374,8 +379,6 @@ export function startProber(
   }
 }
 
-const CONTROL_TRIES = 3
-const CONTROL_MS = 1000
 const POLL_MS = 1000
 const STATE_AFTER = { success: TargetState.up, failure: TargetState.down, inconclusive: TargetState.none }
 

@@ -60,6 +60,11 @@ export class Reporter {
     return this.#controls.isUntested
   }
 
+  /** The control servers that may answer now. */
+  listControls(): readonly string[] {
+    return this.#isCut ? [] : this.#controls.listFirst()
+  }
+
   /** A counter that grows whenever the states of many targets may have changed at once. */
   get sweeps(): number {
     return this.#sweeps
@@ -145,7 +150,8 @@ export class Reporter {
   }
 
   /** Adds the result of a probe that has just ended. */
-  take({ id, check }: ProbeTarget, { outcome, durationMs, kind, followsBurst }: TakenResult, now: number): void {
+  take({ id, check }: ProbeTarget, result: TakenResult, now: number): void {
+    const { outcome, durationMs, kind, followsBurst, silenceMs = 0 } = result
     const tracked = this.#tracked.get(id)
     const startedAt = now - durationMs
     if (tracked === undefined || isOvertaken(tracked, check, outcome, startedAt)) return
@@ -156,7 +162,8 @@ export class Reporter {
       if (startedAt < this.#healedAt) return
       this.#noteFailure(tracked, startedAt, now)
     }
-    const hasLasted = now - tracked.failingSince >= (check.downAfterMs ?? 0) * (followsBurst ? AFTER_BURST : 1)
+    const usualMs = (check.downAfterMs ?? 0) * (followsBurst ? AFTER_BURST : 1)
+    const hasLasted = now - tracked.failingSince >= Math.max(usualMs, silenceMs)
     tracked.riseFall = applyResult(tracked.riseFall, outcome, check, hasLasted && this.#seenUp.has(tracked.address))
     if (this.#isDoubted(tracked)) this.#doubtedAt = Math.max(this.#doubtedAt, tracked.failedAt)
     if (this.#isCut) this.#reviewDuringCut({ id, check }, tracked, outcome, now)
@@ -343,7 +350,10 @@ export interface ReporterMemory {
 }
 
 /** The part of a probe's result that a `Reporter` reads. */
-export type TakenResult = Pick<ProbeResult, 'outcome' | 'durationMs' | 'kind' | 'followsBurst'>
+export type TakenResult = Pick<ProbeResult, 'outcome' | 'durationMs' | 'kind' | 'followsBurst'> & {
+  /** If the probe has timed out while the uplink of this vantage loses packets: for how long the failures must last. */
+  readonly silenceMs?: number
+}
 
 interface Tracked {
   readonly address: string

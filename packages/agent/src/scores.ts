@@ -2,6 +2,7 @@ import {
   addToScore,
   type FailureScore,
   failureIn,
+  hasVerdict,
   type SampleCount,
   type SampleOutcome,
   type SamplePace,
@@ -22,6 +23,10 @@ export class Scores {
   readonly #scores: Map<string, FailureScore>
   readonly #pausedAt: Map<string, number>
   readonly #counts = new Map<string, SampleCount>()
+  /** When each score began. One from before a restart is missing, and counts as old. */
+  readonly #beganAt = new Map<string, number>()
+  /** For the targets whose latest probes have failed: the points that these have added. */
+  readonly #runPoints = new Map<string, number>()
 
   constructor(clock: Timing, { scores = {}, paused = [] }: ScoresMemory = {}) {
     this.#clock = clock
@@ -39,17 +44,41 @@ export class Scores {
 
   /**
    * Returns whether the score or the count has changed. While a target `isCompared`, all its samples count as quick ones: their load may
-   * be what fails the regular probes, so these confirm nothing.
+   * be what fails the regular probes, so these confirm nothing. A score gives no verdict in its first `burstMs`.
    */
-  add(id: string, sample: SampleOutcome, pace: SamplePace, isCompared = false): boolean {
+  add(id: string, sample: SampleOutcome, pace: SamplePace, isCompared = false, burstMs = 0): boolean {
     const before = this.#scores.get(id)
-    const score = addToScore(before, sample, isCompared ? 'quick' : pace)
+    const now = this.#clock.monotonicMs()
+    if (before === undefined && sample !== 'passed') this.#beganAt.set(id, now)
+    const mayBeBurst = now - (this.#beganAt.get(id) ?? Number.NEGATIVE_INFINITY) < burstMs
+    const score = addToScore(before, sample, isCompared ? 'quick' : pace, mayBeBurst)
+    if (sample === 'failed' && score !== undefined)
+      this.#runPoints.set(id, (this.#runPoints.get(id) ?? 0) + score.points - (before?.points ?? 0))
     if (score !== undefined) this.#scores.set(id, score)
     else if (this.#scores.delete(id) && before!.earlyPercent !== undefined && !before!.isUnreliable) this.pause(id)
     if (score === undefined && !isCompared) return this.#counts.delete(id) || before !== undefined
     const [samples, failures] = this.#counts.get(id) ?? [0, 0]
     this.#counts.set(id, [samples + 1, Math.round(10 * (failures + failureIn(sample))) / 10])
     return true
+  }
+
+  /**
+   * Ends a run of failures. One that `isRestart` has taken the target down, which is a verdict already. So its points are taken back, or a
+   * few deploys in a row would make the target unreliable.
+   */
+  endRun(id: string, isRestart: boolean): void {
+    const score = this.#scores.get(id)
+    const points = (score?.points ?? 0) - (this.#runPoints.get(id) ?? 0)
+    if (!this.#runPoints.delete(id) || !isRestart || hasVerdict(score)) return
+    if (points > 0) this.#scores.set(id, { ...score!, points })
+    else this.dropSuspicion(id)
+  }
+
+  /** Drops a score that has given no verdict. Returns whether there was one. */
+  dropSuspicion(id: string): boolean {
+    if (hasVerdict(this.#scores.get(id))) return false
+    this.#counts.delete(id)
+    return this.#scores.delete(id)
   }
 
   /** Pauses the quick samples of a target that may limit its rate: regular samples have not confirmed what quick ones found. */
@@ -64,6 +93,7 @@ export class Scores {
   /** Copies the score to a target whose check has got another timing. */
   inherit(id: string, earlier: string): void {
     if (this.#scores.has(earlier)) this.#scores.set(id, this.#scores.get(earlier)!)
+    if (this.#beganAt.has(earlier)) this.#beganAt.set(id, this.#beganAt.get(earlier)!)
     if (this.#pausedAt.has(earlier)) this.#pausedAt.set(id, this.#pausedAt.get(earlier)!)
   }
 
@@ -71,6 +101,8 @@ export class Scores {
     this.#scores.delete(id)
     this.#pausedAt.delete(id)
     this.#counts.delete(id)
+    this.#beganAt.delete(id)
+    this.#runPoints.delete(id)
   }
 
   memory(targets: ReadonlyMap<string, unknown>): ScoresMemory {

@@ -48,12 +48,13 @@ export const PROBES_TO_CLEAN: number = Math.ceil(POINTS_MAX / -POINTS.regular.pa
 
 /**
  * Adds a sample to a score. Returns undefined if the target is clean. After a verdict, quick samples that were still running change
- * nothing.
+ * nothing. While the failures may be a burst, they give no verdict. Only a bad sample gives one, so a burst that is over moves nobody.
  */
 export function addToScore(
   score: FailureScore | undefined,
   sample: SampleOutcome,
   pace: SamplePace = 'regular',
+  mayBeBurst = false,
 ): FailureScore | undefined {
   if (pace === 'quick' && hasVerdict(score)) return score
   const points = Math.min(POINTS_MAX, (score?.points ?? 0) + POINTS[pace][sample])
@@ -65,7 +66,7 @@ export function addToScore(
   const failures = score.failures * KEPT + Number(sample === 'failed')
   const percent = sample === 'passed' ? score.percent : Math.max(1, Math.ceil((100 * failures) / probes))
   const added = { ...score, points, probes, failures, percent, ...quick }
-  if (points < UNRELIABLE) return added
+  if (points < UNRELIABLE || (!hasVerdict(score) && (mayBeBurst || sample === 'passed'))) return added
   const isEarly = added.isQuick === true && !hasVerdict(score)
   return isEarly ? { ...added, points: UNCONFIRMED, earlyPercent: percent } : { ...added, isUnreliable: true }
 }

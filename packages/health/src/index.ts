@@ -55,6 +55,7 @@ export {
 } from './checks/check-rule.ts'
 export {
   awaitedRiseMs,
+  burstMs,
   checkTimeMs,
   detectionMs,
   hasRoles,

@@ -172,7 +172,7 @@ export class ProbeAttempt {
     const durationMs = this.#ranMs
     const waitedMs = this.#pausedMs + (this.#pausedAt === undefined ? 0 : this.#livedMs - this.#pausedAt)
     for (const release of this.#onEnd.splice(0)) release()
-    const exchange = this.#exchangeFrom !== undefined && { exchangeMs: durationMs - this.#exchangeFrom }
+    const exchange = this.#exchangeFrom !== undefined && { exchangeMs: Math.max(0, durationMs - this.#exchangeFrom) }
     const wait = outcome === 'failure' && waitedMs > 0 && { waitedMs }
     const limit = this.isRateLimited && ({ isRateLimited: true } as const)
     const life = outcome === 'failure' && this.showsLife && more?.kind === undefined && ({ showsLife: true } as const)

@@ -1,4 +1,11 @@
-import { FOLLOW_UP_MS, OVERDUE_MIN_MS, type ProbeResult, type ProbeTarget, RENEWALS_PER_SECOND } from '@windrose/health'
+import {
+  checkTimeMs,
+  FOLLOW_UP_MS,
+  OVERDUE_MIN_MS,
+  type ProbeResult,
+  type ProbeTarget,
+  RENEWALS_PER_SECOND,
+} from '@windrose/health'
 import type { Cancel, Timing } from '@windrose/system'
 import { TokenBucket } from '../token-bucket.ts'
 import type { ProbeTurns } from './turns.ts'
@@ -32,6 +39,9 @@ export interface ProbeWatch {
  *             They end with the first success, or with the verdict
  *   two       the doubt spreads, to the other places and to a sample of the same site. If half of a sample miss twice, the next
  *             one is eight times as large. So a dead site is covered in a few steps, and one dead endpoint costs little
+ *
+ * The doubt also has the machines of the same pool probed that are down. In a rolling deploy, the previous one is back by then, and the pool
+ * needs it before it has passed `rise` probes (C3).
  *
  * An origin that accepts connections may only be busy, and more requests would queue there until they time out. So a probe with a
  * connection is not late before half of its timeout, and only `fall` of these wait at a time.
@@ -140,6 +150,11 @@ export class Doubts {
     }
   }
 
+  /** Whether another machine of a target's pool has just begun to fail, while the target was down. */
+  isNeeded(id: string): boolean {
+    return this.#options.clock.monotonicMs() < (this.#watched.get(id)?.neededUntil ?? 0)
+  }
+
   /** Notes that an extra probe has found no room when its turn came. */
   noteRefusal(id: string): void {
     this.#watched.get(id)!.run.isQueued = false
@@ -223,8 +238,28 @@ export class Doubts {
     const isAllowed = this.#samples
       .getOrInsertComputed(site, () => new TokenBucket(SAMPLES_BURST, SAMPLE_MS))
       .tryTake(this.#options.clock.monotonicMs())
-    if (isAllowed) this.#takeSample(watched, SAMPLE, false)
-    return isAllowed
+    if (!isAllowed) return false
+    this.#takeSample(watched, SAMPLE, false)
+    this.#probeFallenNeighbours(watched)
+    return true
+  }
+
+  /** A pool of which more than half stays up can wait for `rise`. */
+  #probeFallenNeighbours({ target }: Watched): void {
+    const { clock, mayFall, turns } = this.#options
+    const { pool, family, check } = target
+    const isOfPool = ({ target: other }: Watched): boolean =>
+      other.pool === pool && other.family === family && other.check.name === check.name
+    const find = (count: number, isWanted: (watched: Watched) => boolean): readonly string[] =>
+      turns.neighbours(target, count, (id) => isOfPool(this.#watched.get(id)!) && isWanted(this.#watched.get(id)!))
+    const fallen = find(SAMPLE, (other) => other.lateMs !== undefined && !mayFall(other.target.id))
+    if (fallen.length === 0 || find(fallen.length + 2, (other) => mayFall(other.target.id)).length > fallen.length + 1)
+      return
+    for (const id of fallen) {
+      const other = this.#watched.get(id)!
+      other.neededUntil = clock.monotonicMs() + checkTimeMs(check)[0] + check.timeoutMs
+      this.#probe(other, true, true)
+    }
   }
 
   /** Kept connections can show a failing response. Any other failure may be one of new connections only. */
@@ -263,6 +298,8 @@ interface Watched {
   connected: number
   /** When its latest probe began. */
   startedAt: number
+  /** Until when its pool needs it, while it is down. */
+  neededUntil?: number
   run: Run
 }
 

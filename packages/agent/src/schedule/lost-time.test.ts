@@ -1,5 +1,5 @@
 import { ProbeAttempt } from '../probes/attempt.ts'
-import { discountPause } from './lost-time.ts'
+import { discountPause, LostTime } from './lost-time.ts'
 
 const result = (outcome, durationMs = 1) => ({ outcome, reason: '', degraded: false, durationMs })
 
@@ -24,6 +24,24 @@ test.each([
     outcome,
     outcome,
   ])
+})
+
+test.each([
+  ['every poll is 60 ms late', () => 60, 38],
+  ['every poll is 5 ms late', () => 5, undefined],
+  ['the machine is suspended once', (poll) => (poll === 3 ? 45_000 : 0), undefined],
+])('a prober knows whether it lacks processor time if %s', (_, lateMs, percent) => {
+  let now = 0
+  let poll = undefined as never
+  const every = (_ms, run) => {
+    poll = run
+  }
+  const lost = new LostTime({ monotonicMs: () => now, every })
+  for (let i = 0; now < 61_000; i++) {
+    now += 100 + lateMs(i)
+    poll()
+  }
+  expect(lost.starvedPercent).toBe(percent)
 })
 
 test('a probe times out only when the process has run for the whole timeout', async () => {

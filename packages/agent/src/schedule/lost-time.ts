@@ -10,16 +10,30 @@ export class LostTime {
   #lostMs = 0
   #busyMs = 0
   #polledAt: number
+  #window: { readonly from: number; lostMs: number }
+  #percent = 0
 
   constructor({ monotonicMs, every }: Clock) {
     this.#now = monotonicMs
     this.#polledAt = monotonicMs()
+    this.#window = { from: this.#polledAt, lostMs: 0 }
     this.stop = every(POLL_MS, () => {
       const lateMs = this.ms - this.#lostMs
       this.#lostMs += lateMs
       if (lateMs <= POLL_MS) this.#busyMs += lateMs
       this.#polledAt = monotonicMs()
+      // One long pause, as of a suspended machine, is no lack of processor time.
+      this.#window.lostMs += Math.min(lateMs, 1000)
+      const windowMs = this.#polledAt - this.#window.from
+      if (windowMs < WINDOW_MS) return
+      this.#percent = Math.round((100 * this.#window.lostMs) / windowMs)
+      this.#window = { from: this.#polledAt, lostMs: 0 }
     })
+  }
+
+  /** The percentage of the last minute that was lost, if it is so high that slow targets pass their checks. */
+  get starvedPercent(): number | undefined {
+    return this.#percent >= STARVED_PERCENT ? this.#percent : undefined
   }
 
   /** The part of `ms` that consists of short delays. These lose no packets, and a large site that fails causes many. */
@@ -36,6 +50,8 @@ export class LostTime {
 }
 
 const POLL_MS = 100
+const WINDOW_MS = 60_000
+const STARVED_PERCENT = 25
 /** Each poll counts as this much running at least, so that timeouts end however little the process runs. */
 const MIN_RUN_MS = 20
 

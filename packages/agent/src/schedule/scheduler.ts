@@ -132,6 +132,11 @@ export class Scheduler {
     if (entry.started && !entry.isRunning && entry.queuedAt === undefined) this.#pace(entry)
   }
 
+  /** Whether a target that is down may rise with one success, because its pool is losing another machine. */
+  isNeeded(id: string): boolean {
+    return this.#doubts.isNeeded(id)
+  }
+
   /** Whether a target gets the quick samples of a comparison. */
   isCompared(id: string): boolean {
     return this.#entries.has(id) && this.#quick.isCompared(this.#entries.get(id)!)

@@ -52,6 +52,11 @@ export function upForMs({ intervalMs, fall, downAfterMs }: Check): number {
   return downAfterMs ?? intervalMs * fall
 }
 
+/** The time for which failures between successes count as a burst, and make no target unreliable: 7 s by default. */
+export function burstMs({ downAfterMs = 0 }: Check): number {
+  return 3.5 * downAfterMs
+}
+
 /** How many probes at an interval it takes until the first and the last are `spanMs` apart. */
 export function probesToCover(spanMs: number, intervalMs: number): number {
   return 1 + Math.ceil(spanMs / intervalMs)

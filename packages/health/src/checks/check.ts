@@ -118,8 +118,8 @@ export interface CheckCommon {
    */
   readonly vantages?: 'all' | readonly string[]
   /**
-   * Set if an address keeps its rank although most vantages have never reached it. It applies without `vantages`, and does not affect the
-   * probe.
+   * Set if an address keeps its rank although most outside vantages have never reached it. It applies without `vantages`, and does not
+   * affect the probe.
    */
   readonly isAnyVantageEnough?: true
   /** A pool that this check finds unreliable is paged, and loses its clients. Otherwise there is a note. Does not affect the probe. */

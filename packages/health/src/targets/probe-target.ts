@@ -18,8 +18,8 @@ export interface ProbeTarget {
   /** The site of an endpoint that uses it. The id does not cover it. */
   readonly site?: string
   /**
-   * With `keepConnectionMs`: equal for targets of one family that are in exactly the same pools. So the only address of one pool has
-   * turns of its own, even if a large pool has it too. The id does not cover it.
+   * With `keepConnectionMs` or `downAfterMs`: equal for targets of one family that are in exactly the same pools. So the only address of
+   * one pool has turns of its own, even if a large pool has it too. The id does not cover it.
    */
   readonly pool?: string
   /** Whose turns its probes take: a team, or SEVERAL_TEAMS. Absent if the platform uses it. The id does not cover it. */

@@ -39,7 +39,7 @@ function placeTarget({ targets, usersOf, common, configuration }: EndpointIndex,
   const members = position < common.ids.length ? users.filter(({ probes }) => probes === undefined) : users
   const owner = ownerOf(configuration, members)
   const placed = { site, ...(owner !== undefined && { owner }), ...target }
-  if (target.check.keepConnectionMs === undefined) return placed
+  if ((target.check.keepConnectionMs ?? target.check.downAfterMs) === undefined) return placed
   const pools = new Set(members.map((user) => `${services[user.service]!.name}/${sites[user.site]?.name}`))
   // Thousands of pools can share a target. If two hashes collide, their pools only share their turns.
   const digest = hash('sha256', `${target.family} ${[...pools].sort()}`, 'base64url')
