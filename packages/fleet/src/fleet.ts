@@ -19,8 +19,9 @@ import { Roster } from './replication/roster.ts'
 import { TargetDistributor } from './replication/target-distributor.ts'
 import type { SavedFleet } from './state/make-saved-fleet.ts'
 import { makeSavedFleet } from './state/make-saved-fleet.ts'
+import { dropOldOverloads } from './state/old-overloads.ts'
 import type { RestoredFleet } from './state/read-saved-fleet.ts'
-import { recallDown } from './state/recall-down.ts'
+import { dropOutdatedDown, recallDown } from './state/recall-down.ts'
 import { StateSaver } from './state/state-saver.ts'
 import { paceSteps } from './step-pace.ts'
 import type { EndpointIndex } from './table/endpoint-index.ts'
@@ -96,14 +97,16 @@ export class Fleet implements FleetView {
       problems: this.problems,
       state: () => makeSavedFleet(this, this.#instructions, this.#prober),
     })
-    this.verdicts = new Verdicts(endpointIndex, saved ?? {}, now())
+    this.verdicts = new Verdicts(endpointIndex, dropOldOverloads(saved, timeMs()) ?? {}, now())
     this.replication = new Replication(options, endpointIndex, this.clock, {
       awaitsOwnVotes: () => this.contact.awaitsOwnVotes,
       onReceived: stepSoon,
     })
     const { replicator, peers, parts, uptimes } = this.replication
     this.parts = parts
-    this.#prober = options.startProber(recallDown(saved?.prober, endpointIndex, this.verdicts), stepSoon)
+    const memory =
+      options.stores.length > 0 ? saved?.prober : dropOutdatedDown(saved?.prober, endpointIndex, this.verdicts)
+    this.#prober = options.startProber(recallDown(memory, endpointIndex, this.verdicts), stepSoon)
     this.#voteCounter = new VoteCounter(self, this.#prober, this.replication, contact)
     this.#announcer = new Announcer(replicator, this.#prober, peers, options)
     this.#targets = new TargetDistributor(replicator, this.#prober)
@@ -198,7 +201,7 @@ export class Fleet implements FleetView {
       steady: steadyMs(this.contact),
       zones: this.replication.zones.marks,
     }
-    this.#moves.step(this.#endpointIndex)
+    this.#moves.step(this.#endpointIndex, at.now)
     const moment = { ...at, requests: this.verdicts.requests }
     return this.#announcer.publish(this, [...this.votes.vantages.keys()], figures, moment)
   }

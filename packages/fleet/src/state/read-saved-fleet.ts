@@ -7,6 +7,7 @@ import { goodFields } from '../replication/entries/foreign-data.ts'
 import type { SavedReplication } from '../replication/replication.ts'
 import { MOVE } from '../verdicts/records/move.ts'
 import { REACTIONS } from '../verdicts/records/pool-record.ts'
+import { OVERLOAD } from '../verdicts/unreliable/overloads.ts'
 import type { RestoredVerdicts } from '../verdicts/verdicts.ts'
 
 /** A SavedFleet as it was read. A malformed field is missing; those that are `unknown` are checked when used. */
@@ -40,14 +41,6 @@ const EPISODE = z.object({
   reaction: z.enum(REACTIONS),
   percent: z.number(),
   isEarly: z.literal(true).optional(),
-})
-const OVERLOAD = z.object({
-  taker: z.string(),
-  left: z.string(),
-  family: z.enum(['ipv4', 'ipv6']),
-  isLasting: z.boolean(),
-  pools: TEXTS,
-  since: z.number(),
 })
 const SCORE = z.object({
   points: z.number(),

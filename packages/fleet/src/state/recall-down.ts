@@ -31,3 +31,19 @@ export function recallDown(
   const own = dead.filter((target) => !ids.has(findFront(target)?.id ?? ''))
   return { ...memory, down: [...memory.down, ...own.map(({ id }) => id)] }
 }
+
+/**
+ * Returns the saved memory of a prober without the "down" of targets whose endpoints were all up. The memory comes from another thread, and
+ * can be a moment older than the verdicts. Call it only for a server without stores: in a fleet, others may have outvoted that "down".
+ */
+export function dropOutdatedDown(
+  memory: ProberMemory | undefined,
+  { list, endpointsOf }: Pick<EndpointIndex, 'list' | 'endpointsOf'>,
+  verdicts: Pick<Verdicts, 'memoryOf'>,
+): ProberMemory | undefined {
+  const isOutdated = (target: string): boolean => {
+    const endpoints = endpointsOf[positionsIn(list).get(target) ?? -1] ?? []
+    return endpoints.length > 0 && endpoints.every(({ id }) => verdicts.memoryOf(id).verdict === TargetState.up)
+  }
+  return memory?.down === undefined ? memory : { ...memory, down: memory.down.filter((id) => !isOutdated(id)) }
+}

@@ -109,6 +109,26 @@ test('pools that overload takes down share their clients too', async () => {
   expect(unreliable.overloads.web).toMatchObject({ pools: ['web/fra', 'web/iad'], isLasting: true })
 })
 
+test('a pool that loses its machines one by one has one outage, which starts no sharing', async () => {
+  const machines = ['192.0.2.11', '192.0.2.12', '192.0.2.13']
+  world = await openSickFleet(
+    `policy: nearest, pools: { fra: [${FRA}], iad: { endpoints: [${machines}], min_healthy: 3 }, sin: [${SIN}] }`,
+  )
+  const fail = async (addresses, seconds) => {
+    world.share = (address) => Number(addresses.includes(address))
+    await world.pass(seconds)
+  }
+  // Restarts keep the clients away from fra, although it is up.
+  for (let i = 0; i < 5; i++) {
+    await fail([FRA], 12)
+    await fail([], 14)
+  }
+  await fail(machines.slice(0, 1), 15)
+  await fail(machines.slice(0, 2), 12)
+  const { unreliable } = readSavedFleet(JSON.parse(JSON.stringify(world.server.fleet.state)))
+  expect(unreliable.overloads.web).toMatchObject({ taker: 'web/iad', isSuspected: true, pools: [] })
+})
+
 test('after a fire, an overloaded neighbour shares with the last site, until the burnt one returns', async () => {
   world = await openSickFleet(`policy: nearest, ${THREE}`)
   expect(await crowd({ faults: { [FRA]: 1 } }).watch(330)).toEqual([FRA, IAD, `${IAD} ${SIN}`, IAD, `${IAD} ${SIN}`])

@@ -32,6 +32,8 @@ export class UnreliablePools {
   readonly #overloads: Overloads
   /** The keys of the pools in which an endpoint has gone down since the last look. */
   readonly #fallen = new Set<string>()
+  /** The overloads of other servers since the last update. */
+  #heardOverloads: (readonly [string, Overload])[] = []
   /** The moves of other servers since the last look. */
   #heard: (readonly [string, ClientMove])[] = []
   #outliers: Outliers | undefined
@@ -85,6 +87,17 @@ export class UnreliablePools {
   hear(moves: readonly (readonly [string, ClientMove])[]): void {
     this.#heard = this.#heard.concat(moves.filter(([key, move]) => this.#isNews(key, move)))
     if (this.#heard.length > 0) this.#dueAt = LONG_AGO
+  }
+
+  /** Takes the overloads of another server, by their services. Those that are later than this server's count from the next update. */
+  hearOverloads(overloads: readonly (readonly [string, Overload])[]): void {
+    this.#heardOverloads = this.#heardOverloads.concat(overloads)
+    if (this.#heardOverloads.length > 0) this.#dueAt = LONG_AGO
+  }
+
+  /** Grows whenever the overloads have changed. */
+  get overloadsRevision(): number {
+    return this.#overloads.revision
   }
 
   /** The percentage of failed probes for which the pool of an endpoint is avoided now. The endpoint may be gone. */
@@ -142,7 +155,8 @@ export class UnreliablePools {
       ...this.#overloads.keys,
       ...bad.map((endpoint) => keyOfRecord(records.of(endpoint))),
     ])
-    const isIdle = this.#isQuiet && keys.size + this.#fallen.size + this.#overloads.size === 0
+    const isIdle =
+      this.#isQuiet && keys.size + this.#fallen.size + this.#overloads.size + this.#heardOverloads.length === 0
     const changed = isIdle ? [] : this.#step(keys, context)
     this.#isQuiet = keys.size === 0
     this.#heard = []
@@ -169,6 +183,8 @@ export class UnreliablePools {
     const judged = new Map(pools.values().map((members) => [members, outliers.compareMachines(members)]))
     for (const [members, some] of judged) followEpisode(members, some, context)
     this.#overloads.step(pools, context)
+    for (const [service, heard] of this.#heardOverloads.splice(0))
+      if (this.#overloads.isNews(service, heard, now)) this.#overloads.set(service, heard, heard.serial ?? 0)
     for (const members of grades.find(this.#fallen).values())
       if (grades.isLost(members)) this.#overloads.seeFall(members, context)
     const reports = [...pools].map(([key, members]) => {
