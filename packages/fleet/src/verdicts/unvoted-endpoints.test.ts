@@ -1,7 +1,7 @@
 import { detectionMs, TargetState } from '@windrose/health'
 import { SILENCE_MS } from '@windrose/system'
 import { TCP } from '../testing/fleet.ts'
-import { UnvotedEndpoints } from './unvoted-endpoints.ts'
+import { GRACE_MS, UnvotedEndpoints } from './unvoted-endpoints.ts'
 
 const SLOW = { ...TCP, intervalMs: 60_000 }
 const VOTED = { contact: { phase: 'connected' }, states: [Uint8Array.of(TargetState.up)] }
@@ -25,7 +25,7 @@ test.each([
 
 test.each([
   ['its quickest check', [SLOW, TCP], detectionMs(TCP)],
-  ['a timeout and a silence, if its check is slow', [SLOW], 500 + SILENCE_MS],
+  ['less than a silence, if its check is slow', [SLOW], GRACE_MS],
   ['a silence, if it pushes', [{ type: 'push' }], SILENCE_MS],
   ['no time, if it has no checks', [], Number.POSITIVE_INFINITY],
 ])('a verdict whose vote has just ended is stale after %s', (_, checks, ms) => {
@@ -43,7 +43,7 @@ test('endpoints that lose their votes one after the other become stale together,
     [TCP, 100 + ms],
   ]
   expect(losses.map(([check, now]) => staleAt([check], VOTED, now, unvoted))).toEqual([
-    500 + SILENCE_MS,
+    GRACE_MS,
     100 + ms,
     100 + ms,
     100 + 2 * ms,

@@ -1,8 +1,11 @@
 import { detectionMs, isStale, TargetState } from '@windrose/health'
-import { addMs, type LivedTime, LONG_AGO, maxOf, minOf, NO_END, SILENCE_MS } from '@windrose/system'
+import { addMs, BEAT_MS, type LivedTime, LONG_AGO, maxOf, minOf, NO_END, SILENCE_MS } from '@windrose/system'
 import { type EndpointIndex, type IndexedEndpoint, stateOn } from '../table/endpoint-index.ts'
 import type { EndpointRecord } from './records/endpoint-record.ts'
 import type { VerdictInputs } from './write-table.ts'
+
+/** The longest wait for a vote that has just ended. Verdicts are renewed with the beats, so a whole silence would often last a beat longer. */
+export const GRACE_MS: number = SILENCE_MS - BEAT_MS / 2
 
 /** The endpoints on which nobody votes, and when their verdicts become stale. */
 export class UnvotedEndpoints {
@@ -41,9 +44,7 @@ export class UnvotedEndpoints {
       return addMs(now, SILENCE_MS + maxOf(checks.map((check) => (check.initialDelayMs ?? 0) + detectionMs(check))))
     }
     // A push has ended, and its server has not been heard since. That server is lost after a silence.
-    const waitsMs = checks.map((check) =>
-      check.type === 'push' ? SILENCE_MS : Math.min(detectionMs(check), check.timeoutMs + SILENCE_MS),
-    )
+    const waitsMs = checks.map((check) => (check.type === 'push' ? SILENCE_MS : Math.min(detectionMs(check), GRACE_MS)))
     const at = addMs(now, minOf(waitsMs))
     // One cause ends the votes on many endpoints one after the other. They become stale together, or the last would get all clients.
     if (this.#nextStaleAt <= now || at < this.#nextStaleAt) this.#nextStaleAt = at
