@@ -52,7 +52,7 @@ export function findProblems(
     ['endpoints_unconfirmed', unconfirmed],
     ['checks_not_running', findBlindPeers(own.blind, peers)],
     ['probes_limited', findLimitedChecks(own.limited, peers)],
-    ['prober_behind', findLateProbers(own.behind, peers)],
+    ['prober_behind', findLateProbers(own, peers)],
     ['clock_wrong', findWrongClocks(peers, clock.timeMs(), notBefore)],
     ['site_full', findFullSites(fleet.capacity.sites(endpointIndex))],
     ['servers_differ', findDifferences(own, peers)],

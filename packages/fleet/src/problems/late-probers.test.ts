@@ -17,7 +17,7 @@ test('each living prober that falls behind is named, with its real interval and 
     agent('a3', { check: 1 }),
     agent('a4', BEHIND, false),
   ]
-  expect(findLateProbers(BEHIND, peers).map(({ message }) => message)).toEqual([
+  expect(findLateProbers({ behind: BEHIND }, peers).map(({ message }) => message)).toEqual([
     expect.stringMatching(
       /^this server runs the check web every 18 s instead of every 5 s: .*keep_connection.*idle time/,
     ),
@@ -26,7 +26,14 @@ test('each living prober that falls behind is named, with its real interval and 
 })
 
 test('late probes of a team are a problem of that team', () => {
-  expect(findLateProbers(undefined, [agent('a1', { ...BEHIND, owner: 'shop' })])).toMatchObject([
+  expect(findLateProbers({}, [agent('a1', { ...BEHIND, owner: 'shop' })])).toMatchObject([
     { about: { team: 'shop' }, message: expect.stringContaining('the check web for team shop every 18 s') },
+  ])
+})
+
+test('a prober that is on time, but lacks processor time, says what it may overlook', () => {
+  const peer = { ...agent('a1'), body: readServerBody({ starved: 40 }) }
+  expect(findLateProbers({}, [peer])).toMatchObject([
+    { subject: 'ams/a1', message: expect.stringMatching(/for 40 % of the last minute, .* overlook slow responses/) },
   ])
 })

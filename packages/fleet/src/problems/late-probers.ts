@@ -1,12 +1,20 @@
 import type { LateCheck } from '@windrose/agent'
 import { SEVERAL_TEAMS } from '@windrose/health'
 import { formatSpan } from '@windrose/text'
+import type { ServerBody } from '../replication/entries/server-body.ts'
 import { isVoting, type Peer } from '../replication/peers.ts'
 import type { FoundProblem } from './problems.ts'
 
-/** The problem of a server or agent that probes less often than it should. `who` names it. */
-export function behindProblem(who: string, subject: string, behind: LateCheck | undefined): readonly FoundProblem[] {
-  if (behind === undefined) return []
+/** How a prober lacks time, as its heartbeat has it. */
+type Lateness = Pick<ServerBody, 'behind' | 'starved'>
+
+/** The problem of a server or agent that probes less often than it should, or is too slow to time its probes. `who` names it. */
+export function behindProblem(who: string, subject: string, { behind, starved }: Lateness): readonly FoundProblem[] {
+  if (behind === undefined && starved === undefined) return []
+  if (behind === undefined) {
+    const message = `${who} could not run its probes for ${starved} % of the last minute, so it may overlook slow responses and lost packets: it lacks processor time`
+    return [{ level: 'warn', subject, about: { machine: subject }, message, afterMs: BEHIND_MS }]
+  }
   const { check, owner, intervalMs, realIntervalMs, lacks } = behind
   const team = owner === SEVERAL_TEAMS ? undefined : owner
   const whose = owner === undefined ? '' : ` for ${team === undefined ? 'several teams' : `team ${team}`}`
@@ -15,12 +23,10 @@ export function behindProblem(who: string, subject: string, behind: LateCheck | 
 }
 
 /** Finds the servers and agents that probe less often than they should. */
-export function findLateProbers(own: LateCheck | undefined, peers: readonly Peer[]): readonly FoundProblem[] {
+export function findLateProbers(own: Lateness, peers: readonly Peer[]): readonly FoundProblem[] {
   const others = peers
     .filter(isVoting)
-    .flatMap(({ kind, vantage, name, body }) =>
-      behindProblem(`${kind} ${vantage}/${name}`, `${vantage}/${name}`, body.behind),
-    )
+    .flatMap(({ kind, vantage, name, body }) => behindProblem(`${kind} ${vantage}/${name}`, `${vantage}/${name}`, body))
   return [...behindProblem('this server', '', own), ...others]
 }
 

@@ -7,6 +7,7 @@ import type { IncidentTracker } from '../incidents/incident-tracker.ts'
 import { BrokenPaths } from './broken-paths.ts'
 import { findDeadEndpoints } from './dead-endpoints.ts'
 import type { EndpointFault } from './endpoint-fault.ts'
+import { findLossyUplinks } from './lossy-uplinks.ts'
 import { UnreliablePaths } from './unreliable-paths.ts'
 
 /**
@@ -31,7 +32,9 @@ export function startLastingFaults(server: Server, incidents: IncidentTracker): 
     // A server that is cut off cannot see a repair either.
     if (lacksContact(fleet.contact)) return
     reportDead(findDeadEndpoints(fleet))
-    lossy = unreliablePaths.find(fleet, findPaged(server, incidents))
+    const uplinks = findLossyUplinks(fleet, incidents.open)
+    const vantages = uplinks.map(({ subject }) => subject)
+    lossy = [...uplinks, ...unreliablePaths.find(fleet, findPaged(server, incidents), vantages)]
     reportPaths(await paths.find(fleet, new TimeSlice(host.clock)))
     file.save(paths.saved)
   }

@@ -17,17 +17,22 @@ interface Path {
 
 /**
  * Finds the targets that half of the vantages find unreliable, while the other half see no probe fail (C8). Two servers are in this state
- * when the uplink of one loses packets. Each then blames the site of the other, so no client moves, and only a person can find out more.
+ * when the path between them loses packets. Each then blames the site of the other, so no client moves, and only a person can find out more.
  *
  * The scores of a fault that all have seen decay at different times, which looks the same for a while. So some samples must fail during the tie.
  */
 export class UnreliablePaths {
   #paths: ReadonlyMap<string, Path> = new Map()
 
-  /** One note for each pair of places. `isPaged` says whether people know of an endpoint's trouble already. */
-  find(fleet: Fleet, isPaged: (fault: EndpointFault) => boolean): readonly FoundNote[] {
+  /**
+   * One note for each pair of places. `isPaged` says whether people know of an endpoint's trouble already. The paths of the `lossy`
+   * vantages are left out, because these have a note of their own.
+   */
+  find(fleet: Fleet, isPaged: (fault: EndpointFault) => boolean, lossy: readonly string[] = []): readonly FoundNote[] {
     this.#follow(fleet)
-    const faults = [...this.#paths.values()].flatMap((path) => (path.isProven ? listFaults(path, fleet, isPaged) : []))
+    const faults = [...this.#paths.values()]
+      .flatMap((path) => (path.isProven ? listFaults(path, fleet, isPaged) : []))
+      .filter(({ vantage, site }) => !lossy.includes(vantage) && !lossy.includes(site))
     const vantages = new Set([...fleet.voters(), ...fleet.roster.members].map(({ vantage }) => vantage))
     const byPlaces = Map.groupBy(faults, ({ vantage, site }) => [...new Set([vantage, site])].sort().join(' and '))
     return [...byPlaces].map(([subject, all]) => {

@@ -3,12 +3,13 @@ import { behindProblem, blindProblem, type FoundProblem } from '@windrose/fleet'
 import type { Store } from '@windrose/store'
 import { SILENCE_MS } from '@windrose/system'
 
-interface AgentSituation {
+type Lateness = Parameters<typeof behindProblem>[2]
+
+interface AgentSituation extends Lateness {
   readonly stores: readonly Pick<Store, 'label' | 'link'>[]
   readonly isCut: boolean
   /** Whether a server has published checks. */
   readonly hasChecks: boolean
-  readonly behind?: Parameters<typeof behindProblem>[2]
   readonly blind: Parameters<typeof blindProblem>[2]
   readonly namespace: string
   /** Milliseconds of LivedClock. */
@@ -25,7 +26,7 @@ export function findAgentProblems(situation: AgentSituation): ReadonlyMap<Proble
   return new Map<ProblemKind, readonly FoundProblem[]>([
     ['cut_off', isCut ? [warn('', 'cut off: the connectivity test fails; not voting')] : []],
     ['checks_not_running', blindProblem('this agent', '', situation.blind)],
-    ['prober_behind', behindProblem('this agent', '', situation.behind)],
+    ['prober_behind', behindProblem('this agent', '', situation)],
     ['stores_lost', lost.map(({ label, link }) => warn(label, `store ${label} lost, ${left}: ${link.reason}`))],
     [
       'store_refuses',

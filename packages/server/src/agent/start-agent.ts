@@ -106,6 +106,7 @@ export function startAgent(setup: AgentSetup): Agent {
         isCut: prober.isCut,
         blind,
         behind: prober.stats().behind,
+        starved: prober.stats().starvedPercent,
         hasChecks: lists !== undefined,
         namespace,
         now,

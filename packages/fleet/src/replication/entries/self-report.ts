@@ -21,7 +21,7 @@ export class SelfReport {
     targets: Iterable<ProbeTarget>,
     now: number,
     timeMs: number,
-  ): Pick<ServerBody, 'time' | 'blind' | 'limited' | 'behind'> {
+  ): Pick<ServerBody, 'time' | 'blind' | 'limited' | 'lossy' | 'starved' | 'behind'> {
     const { revision } = this.#prober
     if (this.#counted === undefined || (this.#counted.revision !== revision && now >= this.#counted.nextAt)) {
       const details = Array.from(targets, ({ id, check }) => (check.isAuxiliary ? undefined : this.#prober.detail(id)))
@@ -30,11 +30,13 @@ export class SelfReport {
       this.#counted = { revision, nextAt, blind: blind[0] && { count: blind.length, reason: blind[0].reason } }
     }
     const { blind } = this.#counted
-    const { behind, limited = [] } = this.#prober.stats()
+    const { behind, limited = [], isLossy, starvedPercent } = this.#prober.stats()
     return {
       time: Math.round(timeMs / CLOCK_STEP_MS) * CLOCK_STEP_MS,
       ...(blind && { blind }),
       ...(limited.length > 0 && { limited }),
+      ...(isLossy && { lossy: true }),
+      ...(starvedPercent !== undefined && { starved: starvedPercent }),
       ...(behind && { behind }),
     }
   }

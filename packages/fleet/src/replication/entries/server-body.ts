@@ -68,6 +68,10 @@ export interface ServerBody {
   /** The checks that it cannot run, if there are any. */
   readonly blind?: BlindChecks | undefined
   readonly limited?: readonly LimitedCheck[] | undefined
+  /** Whether all its paths to the outside lose packets. */
+  readonly lossy?: boolean | undefined
+  /** While its prober lacks processor time: the percentage of the time in which that could not run. */
+  readonly starved?: number | undefined
   /** The check whose probes are furthest behind; absent if all are on time. */
   readonly behind?: LateCheck | undefined
   /** For how many milliseconds it has run without a pause or a cut. */
@@ -136,6 +140,8 @@ const SERVER_BODY = z.object({
   expiring: ifValid(z.array(z.object({ subject: TEXT, title: TEXT, endsAt: TIME })).max(EXPIRING_MAX)),
   time: ifValid(TIME),
   blind: ifValid(z.object({ count: z.number().positive(), reason: TEXT })),
+  lossy: ifValid(z.boolean()),
+  starved: ifValid(z.number().min(0).max(100)),
   limited: ifValid(
     z
       .array(
