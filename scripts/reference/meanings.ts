@@ -25,7 +25,7 @@ export const MEANINGS: Readonly<Partial<Record<AlertKind, string>>> = {
   path_broken: 'One vantage no longer reaches an address that is up.',
   path_unreliable:
     'Probes of an endpoint keep failing from half of the vantages, such as one of two, and from no other.',
-  unreached_addresses: 'Most vantages have never reached an address that is in the answers.',
+  unreached_addresses: 'Most outside vantages have never reached an address that is in the answers.',
   receivers_differ: 'Another server has a receiver that this one lacks, or the reverse.',
   tokens_differ: 'A token works on only some of the servers.',
   file_overruled: 'A server has restarted with a changed file, which an applied revision overrules.',

@@ -95,21 +95,29 @@ test('without the key such an address ranks lower, also while servers restart, a
     step(95_000, (world) => world.network.origins.set(ORD, 'off', 200_000)),
   )
   expect(answers).toEqual(everywhere(ORD, AMS))
-  const message = expect.stringContaining(`web avoids addresses that most vantages have never reached: web/ams/${AMS}`)
+  const message = expect.stringContaining(
+    `web avoids addresses that most outside vantages have never reached: web/ams/${AMS}`,
+  )
   expect(status.notes).toContainEqual(expect.objectContaining({ message }))
 })
 
+const closedOrd = faultStep({ kind: 'edge', at: 'ord' }, 0)
+
 test.each([
-  ['of two vantages, one has never reached it', ['ams', 'ord'], [firewall(0)]],
+  ['loses its clients, with two vantages', ['ams', 'ord'], [], ORD],
   [
-    'no address of its service is reached by most',
+    'loses them to one that half of the others reach',
     ['ams', 'ord', 'sin'],
-    [firewall(0), faultStep({ kind: 'edge', at: 'ord' }, 0)],
+    [faultStep({ kind: 'deaf', at: 'ns3' }, 0)],
+    ORD,
   ],
-])('without the key an address keeps its clients if %s', async (_, sites, firewalls) => {
+  ['keeps them if the other is closed too, with two vantages', ['ams', 'ord'], [closedOrd], AMS],
+  ['keeps them if the other is closed too, with three', ['ams', 'ord', 'sin'], [closedOrd], AMS],
+])('without the key an address that only its own site reaches %s', async (_, sites, faults, address) => {
   const layout = { ...layoutOf(sites), isSigned: false }
-  const { answers } = await watch(historyOf(undefined, [AMS], { layout }), ...firewalls)
-  expect(answers).toEqual(sites.map(() => [AMS]))
+  const { answers } = await watch(historyOf(undefined, [AMS], { layout }), firewall(0), ...faults)
+  expect(answers.map((seen) => seen.at(-1))).toEqual(sites.map(() => address))
+  if (address === AMS) expect(answers).toEqual(sites.map(() => [AMS]))
 })
 
 test('with manual failback, a pool that loses its clients to new vantages is held', async () => {

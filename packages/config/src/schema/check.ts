@@ -274,7 +274,7 @@ const checkSchema = z.strictObject({
     })
     .optional()
     .describe(
-      'The vantages that vote on this check: `all`, or up to 100 names from `health.vantages`. They also vote against an address that they have never reached, so an address that only a minority reaches is down. With `reached`, each vantage votes only on the addresses that it has reached before, so one is enough. See docs/checks.md#vantages. Default: as `reached`, but an address that most vantages have never reached ranks below those that most reach.',
+      'The vantages that vote on this check: `all`, or up to 100 names from `health.vantages`. They also vote against an address that they have never reached, so an address that only a minority reaches is down. With `reached`, each vantage votes only on the addresses that it has reached before, so one is enough. See docs/checks.md#vantages. Default: as `reached`, but an address that most outside vantages have never reached ranks below those that they reach.',
     ),
   when_unreliable: z
     .enum(['note', 'avoid'])

@@ -46,7 +46,7 @@ export const healthSchema = z
       .array(socketSchema)
       .optional()
       .describe(
-        'DNS servers outside your network, which this server queries to test its own connectivity. If neither they nor the endpoints of another site respond, this server counts as cut off, and stops voting on the health of endpoints. `[]` turns the test off. Default: the root name servers. A server that listens only on loopback addresses skips the test, unless it sets `server.proxy_protocol`.',
+        'DNS servers outside your network, which this server queries to test its own connectivity. If neither they nor the endpoints of another site respond, this server counts as cut off, and stops voting on the health of endpoints. If they lose a share of the queries, its timeouts move no client. `[]` turns the test off. Default: the root name servers. A server that listens only on loopback addresses skips the test, unless it sets `server.proxy_protocol`.',
       ),
     keys: pathSchema
       .optional()

@@ -7,7 +7,7 @@ import type { FleetView } from '../verdicts/fleet-view.ts'
 import { isMostlyUnreached } from '../votes/unreached-targets.ts'
 import type { FoundNote } from './problems.ts'
 
-/** The notes about healthy endpoints that most vantages have never reached. */
+/** The notes about healthy endpoints that most outside vantages have never reached. */
 export interface UnreachedAddresses {
   /** One for each service. */
   readonly notes: readonly FoundNote[]
@@ -15,7 +15,7 @@ export interface UnreachedAddresses {
   readonly awaitsVantages: boolean
 }
 
-/** Finds the healthy endpoints that most vantages have never reached. Without `vantages` in the check, these do not vote (C9). */
+/** Finds the healthy endpoints that most outside vantages have never reached. Without `vantages` in the check, these do not vote (C9). */
 export function findUnreachedAddresses(fleet: FleetView): UnreachedAddresses {
   const { endpointIndex, votes } = fleet
   const { unreached } = votes
@@ -41,7 +41,7 @@ export function findUnreachedAddresses(fleet: FleetView): UnreachedAddresses {
     const notes = [...byService].map(([service, endpoints]) => {
       const names = endpoints.map((endpoint) => `${endpoint.id} (not from ${formatFirst(found.get(endpoint)!, NAMED)})`)
       const verb = endpoints.every(({ id }) => unreached.endpoints.has(id)) ? 'avoids' : 'answers with'
-      const message = `service ${service} ${verb} addresses that most vantages have never reached: ${formatFirst(names, NAMED)}; open the firewall, or set "vantages" in the check`
+      const message = `service ${service} ${verb} addresses that most outside vantages have never reached: ${formatFirst(names, NAMED)}; open the firewall, or set "vantages" in the check`
       return { subject: service, about: { services: [service] }, message }
     })
     return { notes, awaitsVantages }

@@ -106,7 +106,7 @@ test.each([
 })
 
 test.each([
-  ['most vantages have never reached it', UP, { isUnreached: true }, { isUnreached: true }],
+  ['most outside vantages have never reached it', UP, { isUnreached: true }, { isUnreached: true }],
   ['its failover is pending', DOWN, { failsOverAt: NOW + 5000 }, { isFailoverPending: true }],
   ['a ready endpoint outranks it', DOWN, { isOutranked: true }, { isOutranked: true }],
 ])('an endpoint has its partial drain, and still shows that %s', (_, memory, more, marks) => {

@@ -22,7 +22,7 @@ export interface CellSource {
   readonly isAbsent: boolean
   /** It has failed every probe, but it responds like this. */
   readonly response?: EndpointRecord['response']
-  /** Whether most vantages have never reached it. */
+  /** Whether most outside vantages have never reached it. */
   readonly isUnreached?: boolean
   /** Whether it is not ready, and a ready endpoint that is not up either responds. */
   readonly isOutranked?: boolean

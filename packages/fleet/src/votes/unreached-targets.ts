@@ -8,6 +8,7 @@ import {
   unmarked,
 } from '@windrose/health'
 import { BEAT_MS } from '@windrose/system'
+import { parseEndpointId } from '@windrose/text'
 import { type EndpointIndex, endpointFamily, type IndexedEndpoint } from '../table/endpoint-index.ts'
 import type { KnownVerdicts } from '../table/known-verdicts.ts'
 import { type Contact, lacksContact } from './contact.ts'
@@ -26,7 +27,7 @@ interface Process {
   readonly states: Uint8Array
 }
 
-/** The vantages that have reached a target, and those that have not, if they disagree. */
+/** The vantages outside a target's site that have reached it, and those that have not, if any vantages disagree. */
 export interface TargetReach {
   readonly reached: readonly string[]
   /** Every probe from there has failed. Sorted. */
@@ -35,7 +36,7 @@ export interface TargetReach {
   readonly awaited: number
 }
 
-/** Whether most of the vantages with a result have never reached a target. A tie is not enough. */
+/** Whether most of the outside vantages with a result have never reached a target. A tie is not enough. */
 export function isMostlyUnreached({ reached, failing }: TargetReach): boolean {
   return failing.length > reached.length
 }
@@ -48,9 +49,11 @@ const FEW = 200
 const REST_MS = 0.2
 
 /**
- * Finds the addresses that most vantages have never reached, by checks without `vantages` (C9). Those vantages have no vote, so such an
- * address is up. But a firewall probably keeps the clients out too, so it ranks below the addresses that most vantages reach. If its
- * service has none of those, as when all addresses are private, nothing changes.
+ * Finds the addresses that most outside vantages have never reached, by checks without `vantages` (C9). Those vantages have no vote, so
+ * such an address is up. But a firewall probably keeps the clients out too, so it ranks below those that are reached from outside. If
+ * its service has none of those, as when all addresses are private, nothing changes.
+ *
+ * The vantage at an address's own site does not count either way: its probes do not take the way of the clients.
  */
 export class UnreachedTargets {
   #targets: ReadonlyMap<string, TargetReach> = new Map()
@@ -104,22 +107,23 @@ export class UnreachedTargets {
   }
 
   #findTargets(
-    { targets }: EndpointIndex,
+    index: EndpointIndex,
     heard: readonly Process[],
     detailsOf: VoteEvidence['detailsOf'],
   ): Map<string, TargetReach> {
+    const { targets } = index
     const found = new Map<string, TargetReach>()
-    const details: DetailLookup[] = []
+    const details = new Map<string | undefined, DetailLookup>()
     for (const i of findSplit(heard)) {
       const { id, check } = targets[i]!
       if (check.vantages !== undefined) continue
-      const reached = vantagesWithState(heard, i)
+      const outside = outsideOf(index, i, heard)
+      const reached = vantagesWithState(outside, i)
       const failing = new Set<string>()
       const awaited = new Set<string>()
-      for (const [n, { key, vantage, states }] of heard.entries()) {
+      for (const { key, vantage, states } of outside) {
         if (reached.has(vantage) || !reachesFamily(states, targets, i)) continue
-        details[n] ??= detailsOf(key)
-        const detail = details[n](i)
+        const detail = details.getOrInsertComputed(key, detailsOf)(i)
         if (detail === undefined) awaited.add(vantage)
         else if (stanceOf(states, detail, targets, i) === 'fails') failing.add(vantage)
       }
@@ -139,14 +143,14 @@ export class UnreachedTargets {
     const lenient = findLenientChecks(configuration.checks ?? [])
     const reachAt = (i: number): TargetReach | undefined => this.#targets.get(targets[i]!.id)
     const isMinor = (i: number): boolean => reachAt(i) !== undefined && isMostlyUnreached(reachAt(i)!)
-    const places = new Set(heard.map(({ vantage }) => vantage)).size
-    const isMajor = (i: number): boolean => !isMinor(i) && 2 * vantagesWithState(heard, i).size > places
     // A changed check has new targets. An endpoint keeps its lower rank until their results are in.
     const mayBeMinor = (i: number): boolean => {
       const reach = reachAt(i)
       if (reach !== undefined) return reach.failing.length + reach.awaited > reach.reached.length
       return targets[i]!.check.vantages === undefined && vantagesWithState(heard, i).size === 0
     }
+    const isReached = (i: number): boolean =>
+      !mayBeMinor(i) && vantagesWithState(outsideOf(index, i, heard), i).size > 0
     const groupsOf = ({ index: row }: IndexedEndpoint): readonly string[] => {
       const { endpoint, servedBy, lastResortOf = [] } = configuration.endpoints[row]!
       return servedBy
@@ -156,11 +160,11 @@ export class UnreachedTargets {
     const probed = endpoints.filter(({ counting }) => counting.length > 0)
     const groupsWith = (counts: (i: number) => boolean): ReadonlySet<string> =>
       new Set(probed.filter((endpoint) => passes(endpoint, counts)).flatMap(groupsOf))
-    const withMajor = groupsWith(isMajor)
+    const withReached = groupsWith(isReached)
     const withOther = groupsWith((i) => !isMinor(i))
     for (const endpoint of probed) {
       const before = this.#endpoints.get(endpoint.id)
-      const [isLow, better] = before === undefined ? [isMinor, withMajor] : [mayBeMinor, withOther]
+      const [isLow, better] = before === undefined ? [isMinor, withReached] : [mayBeMinor, withOther]
       if (
         passes(endpoint, (i, check) => lenient.has(check) || !isLow(i)) ||
         !groupsOf(endpoint).some((group) => better.has(group))
@@ -180,6 +184,11 @@ function findSplit(heard: readonly Process[]): ReadonlySet<number> {
     for (let i = states.indexOf(TargetState.none); i >= 0; i = states.indexOf(TargetState.none, i + 1))
       if (heard.some((other) => other.states[i] !== TargetState.none)) positions.add(i)
   return positions
+}
+
+/** The processes that stand at none of the sites of a target. Only the name of its vantage tells where a process stands. */
+function outsideOf({ endpointsOf }: EndpointIndex, position: number, heard: readonly Process[]): readonly Process[] {
+  return heard.filter(({ vantage }) => !endpointsOf[position]!.some(({ id }) => parseEndpointId(id).site === vantage))
 }
 
 function vantagesWithState(heard: readonly Process[], position: number): Set<string> {

@@ -1,7 +1,7 @@
 import type { StatusBody } from '@windrose/api'
 import { AGENT_SAVE_MS } from '@windrose/server'
 import type { ServerMachine } from '../host/server-machine.ts'
-import { type NetworkMember, OUTSIDE } from '../layout.ts'
+import { type NetworkMember, OUTSIDE, siteOf } from '../layout.ts'
 import type { FaultKind } from '../world/faults.ts'
 import type { Episode, Network } from '../world/network.ts'
 import { read } from '../world/user.ts'
@@ -146,9 +146,9 @@ export function tally(
   return isMost(votes) ? 'up' : votes.includes(true) ? 'disputed' : 'down'
 }
 
-/** Whether most places have never reached an address. A tie is not enough (C9). */
+/** Whether most vantages outside its site have never reached an address. A tie is not enough (C9). */
 export function isUnreached(world: World, address: string): boolean {
-  const members = membersOf(world)
+  const members = membersOf(world).filter(({ site }) => site !== siteOf(world.layout, address))
   const reached = placesOf(members.filter((member) => hasSeenUp(world, member, address)))
   return 2 * reached.length < placesOf(members).length
 }

@@ -136,7 +136,7 @@ export function describeCell(cell: EndpointHealth): string {
 function qualify(cell: EndpointHealth): string {
   switch (cell.state) {
     case 'up':
-      if (cell.isUnreached) return 'most vantages have never reached it'
+      if (cell.isUnreached) return 'most outside vantages have never reached it'
       return cell.limit?.reason === 'shedding' ? `sheds ${100 - cell.limit.percent} % of its clients` : ''
     case 'down':
       if (cell.isDisputed) return 'up from some vantage'

@@ -21,7 +21,7 @@ export interface Up extends Common {
   readonly isRejoined: boolean
   /** Whether its pool shares the clients of other pools that have this mark. */
   readonly isSharing: boolean
-  /** Whether most vantages have never reached it. It then ranks as unknown. */
+  /** Whether most outside vantages have never reached it. It then ranks as unknown. */
   readonly isUnreached: boolean
 }
 
@@ -165,7 +165,7 @@ export function isDisputed(cell: EndpointHealth): boolean {
   return cell.state === 'down' && cell.isDisputed
 }
 
-/** Whether an endpoint is up, although most vantages have never reached it. */
+/** Whether an endpoint is up, although most outside vantages have never reached it. */
 export function isUnreachedEndpoint(cell: EndpointHealth): boolean {
   return cell.state === 'up' && cell.isUnreached
 }

@@ -9,7 +9,7 @@ export interface ByHealth {
   readonly up: readonly Endpoint[]
   /** Up now, but it has fallen repeatedly. */
   readonly flapping: readonly Endpoint[]
-  /** Not probed yet, or stale, or up only for a minority because most vantages have never reached it. */
+  /** Not probed yet, or stale, or up only for a minority because most outside vantages have never reached it. */
   readonly unknown: readonly Endpoint[]
   /** Down by the votes, although some place sees it up. */
   readonly disputed: readonly Endpoint[]

@@ -18,7 +18,7 @@ test.each([
   ['an endpoint that was up beats one that has only ever responded', { p: ['N responds'], q: ['D'] }, 'q1'],
   ['addresses that respond wrongly do not fail a pool over', { p: ['U', 'N responds', 'N responds'], q: ['U'] }, 'p1'],
   [
-    'an address that most vantages have never reached ranks below a flapping one',
+    'an address that most outside vantages have never reached ranks below a flapping one',
     { p: ['U unreached'], q: ['F'] },
     'q1',
   ],

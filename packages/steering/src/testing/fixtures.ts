@@ -27,7 +27,7 @@ export interface Fixture {
  *   L       flapping, down now     U r1  came back, first step of its ramp
  *   U n1    new, first step        F j   rejoined: its pool has not failed    =U    held by manual failback
  *   D k     down, but it keeps its clients: its manual failover is pending
- *   R       down, and not ready    N responds  never up, but it responds       U unreached  most vantages have never reached it
+ *   R       down, and not ready    N responds  never up, but it responds       U unreached  most outside vantages have never reached it
  *   ? lives never up, but with a sign of life
  *   N       never up               X     down and unreachable                 ~^U   drained by a team
  *

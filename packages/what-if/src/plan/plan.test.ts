@@ -386,7 +386,7 @@ test('a check that only becomes more patient is not probed, and moves nobody', a
   expect(plan).toMatchObject({ changed: true, failingChecks: 0, checks: [], moves: [] })
 })
 
-test('an address that most vantages have never reached gets its clients back by "vantages: reached", not by a probe', async () => {
+test('an address that most outside vantages have never reached gets its clients back by "vantages: reached", not by a probe', async () => {
   const { health } = allUp((await presentOf(BASE)).compiled.configuration)
   markEndpoint(health, 0, { isUnreached: true })
   expect((await planOf(TYPO, { health })).moves).toEqual([])

@@ -72,7 +72,7 @@ export const RolloutsBody = () =>
       .describe(
         'rollouts that were applied and have lost after a split, until their owner applies again or they are dismissed',
       ),
-    notes: z.array(note()).describe('on addresses in the answers that most vantages have never reached'),
+    notes: z.array(note()).describe('on addresses in the answers that most outside vantages have never reached'),
     awaitsVantages: z.boolean().describe('more notes may come: some vantages have not reported a first probe'),
     settled: z.boolean().describe('no rollout runs, and every living server that takes part serves the head'),
     servers: z.array(

@@ -25,7 +25,7 @@ export interface EndpointRecord extends RememberedVerdicts {
   absence: 'provisional' | 'sure' | undefined
   /** It has failed every probe, but it responds: with a sign of `life`, such as a redirect, or with another `error`, such as 5xx. */
   response: 'life' | 'error' | undefined
-  /** If it ranks lower because most vantages have never reached it: these vantages. */
+  /** If it ranks lower because most outside vantages have never reached it: these vantages. */
   unreachedFrom: readonly string[] | undefined
   /** Whether it is not ready, and a ready endpoint that is not up either responds. */
   isOutranked: boolean

@@ -1,4 +1,5 @@
 import { quietMs, readServerStatus, SETTLE_ALL_MS } from '../../evidence/truth.ts'
+import { siteOf } from '../../layout.ts'
 import { brokenBy } from '../../ruling.ts'
 import { ask } from '../../world/user.ts'
 import type { World } from '../../world/world.ts'
@@ -16,8 +17,10 @@ export async function judgeVantages(
   const { network, layout, timeline } = world
   if (timeline.now % EVERY_MS !== 0 || quietMs(world) < SETTLE_ALL_MS) return
   const voters = layout.servers.filter(({ site }) => named?.includes(site) ?? true)
-  const shareAt = (address: string): number =>
-    voters.filter((voter) => network.probe(voter, address) === 'success').length / voters.length
+  const shareAt = (address: string): number => {
+    const counting = voters.filter(({ site }) => named !== undefined || site !== siteOf(layout, address))
+    return counting.filter((voter) => network.probe(voter, address) === 'success').length / counting.length
+  }
   const reached = pools.flat().filter((address) => shareAt(address) > 0.5)
   for (const server of world.servers) {
     const notes = named === undefined ? ((await readServerStatus(world, server))!.notes ?? []) : []
@@ -26,10 +29,10 @@ export async function judgeVantages(
       const gives = `${server.name} ${isAnswered ? 'gives' : 'withholds'} ${address} of ${name}`
       if (named === undefined) {
         const ranksLower = shareAt(address) < 0.5 && reached.length > 0
-        const wrong = `${gives}, although most vantages reach [${reached.join(' ')}]`
+        const wrong = `${gives}, although most outside vantages reach [${reached.join(' ')}]`
         world.rule('C9 unnamed', brokenBy(isAnswered === ranksLower && wrong))
         const hasNote = notes.some(({ message }) => message.includes(address))
-        const flaw = `${gives}, which ${shareAt(address) * voters.length} of ${voters.length} vantages reach, and has ${hasNote ? 'a' : 'no'} note`
+        const flaw = `${gives}, which ${100 * shareAt(address)} % of the outside vantages reach, and has ${hasNote ? 'a' : 'no'} note`
         world.rule('C9 note', brokenBy(hasNote !== shareAt(address) < 0.5 && flaw))
       } else if (reached.length > 0) {
         const flaw = `${gives}, although most of [${named.join(' ')}] reach [${reached.join(' ')}]`
