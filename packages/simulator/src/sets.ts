@@ -3,6 +3,7 @@ import { outageAlone } from './subjects/alarm/alarm.ts'
 import { companyHour } from './subjects/alarm/company.ts'
 import { availabilityHistory } from './subjects/availability/histories.ts'
 import { blinkHistory, DATABASE_BLINK } from './subjects/blinks/histories.ts'
+import { evidenceHistory } from './subjects/gray/evidence.ts'
 import { burstHistory, firewallHistory, grayHistory, overloadHistory } from './subjects/gray/histories.ts'
 import { pathHistory } from './subjects/gray/paths.ts'
 import { severalFaults, singleFault } from './subjects/health/histories.ts'
@@ -26,6 +27,7 @@ export const SETS: Readonly<Record<string, (seed: number) => SimulatedHistory>> 
   gray: grayHistory,
   paths: (seed) => pathHistory(seed),
   bursts: burstHistory,
+  evidence: (seed) => evidenceHistory(seed),
   overloads: (seed) => overloadHistory(seed),
   limits: (seed) => limitHistory(seed),
   regret: regretHistory,

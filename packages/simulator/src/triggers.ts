@@ -7,6 +7,7 @@ import { addOutage } from './subjects/alarm/mistakes.ts'
 import { availabilityHistory } from './subjects/availability/histories.ts'
 import { blinkHistory, DATABASE_BLINK, SELDOM } from './subjects/blinks/histories.ts'
 import { AMS, FENCE, ORD, shopHistory, spell } from './subjects/clients/shop.ts'
+import { evidenceHistory } from './subjects/gray/evidence.ts'
 import { addGray, behindFirewalls, burstHistory, overloadHistory } from './subjects/gray/histories.ts'
 import { initFleet } from './subjects/gray/init-fleet.ts'
 import { pathHistory } from './subjects/gray/paths.ts'
@@ -175,9 +176,16 @@ export const TRIGGERS: Readonly<Record<string, () => SimulatedHistory>> = {
     return { ...history, endMs: 80_000 }
   },
   regret: () => writtenRegret(1),
-  burst: () => burstHistory(1, Array(12).fill(true)),
-  'burst-that-moves-clients': () => burstHistory(1, Array(12).fill(false)),
+  burst: () => burstHistory(1, Array(12).fill(true), { share: 0.6, forMs: 14_000 }),
+  'burst-that-moves-clients': () => burstHistory(1, Array(12).fill(false), { share: 0.5, forMs: 18_000 }),
   overload: () => overloadHistory(1, SURGES['2 sites shed']),
+  'lossy-uplink': () => evidenceHistory(1, 'a lone server loses packets'),
+  'dropped-connections': () => evidenceHistory(1, 'one of two servers drops new connections'),
+  'closed-site-of-two': () => evidenceHistory(1, 'only its own vantage reaches one of two sites'),
+  'only-vantage-burns': () => evidenceHistory(1, 'the only vantage that reaches a site burns with it'),
+  'outage-after-restarts': () => evidenceHistory(1, 'an outage follows three restarts elsewhere'),
+  'hasty-deploy': () => evidenceHistory(1, 'a deploy restarts each machine a second after the last'),
+  'short-burst': () => evidenceHistory(1, 'half of the requests fail for six seconds'),
   'private-address': () => behindFirewalls(1, [{ kind: 'private', at: 'ams' }], ['ams']),
   'errors-after-a-fire': () => shopHistory({}, 20_000, () => [spell([AMS], 'off', 1), spell([ORD], 'erring', 5)]),
   'fire-after-errors': () => shopHistory({}, 50_000, () => [spell([ORD], 'erring', 1), spell([AMS], 'off', 5)]),

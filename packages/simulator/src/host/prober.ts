@@ -17,7 +17,8 @@ export function startSimulatedProber(
     renewalsPerSecond: network.renewalsPerSecond,
     probe: (target, _surroundings, signal, hooks = {}) => probe(process, target, signal, hooks),
     askControl: async (_, timeoutMs) => {
-      const isAnswered = network.reachesControl(member)
+      const share = network.controlLoss(member)
+      const isAnswered = network.reachesControl(member) && !(share > 0 && chance.chance(share))
       await clock.sleep(isAnswered ? 2 * network.delayMs(member, OUTSIDE, chance) : timeoutMs)
       return isAnswered
     },

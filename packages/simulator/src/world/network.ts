@@ -22,6 +22,8 @@ export class Network {
   loss = 0
   /** By address. `probe` and `isUp` know nothing of them, so these addresses need judges of their own. */
   readonly grayFailures: Map<string, GrayFailure> = new Map()
+  /** By site. `loss` hits all that goes in or out, and `silence` only what the site sends, as a full connection table does. */
+  readonly lossyUplinks: Map<string, GrayFailure> = new Map()
   /** The number of probes that were sent. */
   probes = 0
   /** How many kept connections each prober renews in a second. At the real rate, a small fleet would seldom use one twice. */
@@ -145,8 +147,18 @@ export class Network {
 
   /** The gray failure that the probes of a machine meet at an address. */
   grayFailureFor(from: NetworkMember, address: string): GrayFailure | undefined {
+    const site = siteOf(this.#layout, address)
     const failure = this.grayFailures.get(address)
-    return failure && isSeenFrom(failure, from.site, siteOf(this.#layout, address)) ? failure : undefined
+    if (failure && isSeenFrom(failure, from.site, site)) return failure
+    if (site === from.site) return undefined
+    const theirs = this.lossyUplinks.get(site)
+    return this.lossyUplinks.get(from.site) ?? (theirs?.effect === 'loss' ? theirs : undefined)
+  }
+
+  /** The share of a machine's queries to a control server that get no answer. */
+  controlLoss({ site }: NetworkMember): number {
+    const { effect, share = 0 } = this.lossyUplinks.get(site) ?? {}
+    return effect === 'loss' ? 1 - (1 - share) ** 2 : share
   }
 
   /** With `loss`: an origin is slow for one in a hundred stretches of 5 s, for all places at once. */

@@ -105,18 +105,19 @@ const FAILURES: readonly GrayFailure[] = [
 ]
 
 /**
- * Builds a history for promise C8: five services fail most of their requests for ten seconds. Three have `failback: manual`, and ask for
+ * Builds a history for promise C8: five services have a burst of errors, by default of ten seconds. Three have `failback: manual`, and ask for
  * `avoid`.
  */
 export function burstHistory(
   seed: number,
   areManual: readonly boolean[] = [false, false, true, true, true],
+  { share, forMs }: { readonly share: number; readonly forMs: number } = { share: 0.6, forMs: 10_000 },
 ): SimulatedHistory {
   const history = initFleet(seed, 60_000)
   for (const isManual of areManual) {
     const policy = [{ failover: { failback: isManual ? 'manual' : 'auto' } }]
     const service = addInitService(history, { policy, sizes: [1, 1], check: { when_unreliable: 'avoid' } })
-    history.steps.push(grayStep(service.pools[0]!, { effect: 'errors', share: 0.6 }, WARM_MS, 10_000))
+    history.steps.push(grayStep(service.pools[0]!, { effect: 'errors', share }, WARM_MS, forMs))
     history.judges.push((world) => judgeBurst(world, service, isManual))
   }
   return { ...history, endMs: WARM_MS + history.busyMs }

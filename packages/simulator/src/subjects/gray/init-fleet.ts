@@ -4,14 +4,15 @@ import { addressAt, layoutOf } from '../../layout.ts'
 import { DEFAULT_KEYS } from '../../world/configuration.ts'
 import { formatGrayFailure, type GrayFailure } from '../../world/gray-failure.ts'
 
-/** Begins a history with a server at each of three sites. Their checks get `down_after`, and they renew connections at the real rate. */
+/** Begins a history with a server at each vantage, by default three. Their checks get `down_after`, and they renew connections at the real rate. */
 export function initFleet(
   seed: number,
   busyMs: number,
-  sites: readonly string[] = ['ams', 'ord', 'sin'],
+  vantages: readonly string[] = ['ams', 'ord', 'sin'],
+  sites: readonly string[] = vantages,
 ): SimulatedHistory {
-  const layout = layoutOf(sites, { stores: ['cloud'], isSigned: false })
-  const history = beginHistory(seed, { ...layout, hasDownAfter: true }, busyMs)
+  const layout = layoutOf(vantages, { stores: ['cloud'], isSigned: false })
+  const history = beginHistory(seed, { ...layout, sites, hasDownAfter: true }, busyMs)
   history.preparations.push(({ network }) => Object.assign(network, { renewalsPerSecond: RENEWALS_PER_SECOND }))
   return history
 }
