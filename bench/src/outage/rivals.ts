@@ -35,6 +35,13 @@ interface FleetOptions {
   readonly servers?: 1 | 2
 }
 
+interface PowerdnsOptions {
+  readonly intervalS: number
+  readonly ttlS: number
+  /** The failed probes in a row after which an address is down. Versions before 5 ignore it. */
+  readonly minimumFailures?: number
+}
+
 /** Starts programs in a folder, and remembers how to stop them. */
 export class Rivals {
   readonly #folder: string
@@ -112,11 +119,9 @@ plugins => { metafo => { resources => { ${resources.join('\n')} } } }\n`,
   }
 
   /** It answers with all healthy addresses of a pool, as the others do. */
-  async powerdns(
-    title: string,
-    { intervalS, ttlS }: { readonly intervalS: number; readonly ttlS: number },
-  ): Promise<Rival> {
+  async powerdns(title: string, { intervalS, ttlS, minimumFailures }: PowerdnsOptions): Promise<Rival> {
     const path = `/powerdns-${intervalS}`
+    const threshold = minimumFailures === undefined ? '' : `, minimumFailures='${minimumFailures}'`
     const url = `http://${ZONE}:${ORIGIN_PORT}${path}`
     const port = await this.#start('powerdns', (folder, port) => {
       writeFileSync(
@@ -124,7 +129,7 @@ plugins => { metafo => { resources => { ${resources.join('\n')} } } }\n`,
         zoneWith(
           this.#sites,
           ({ addresses, spare }) =>
-            `${ttlS} LUA A "ifurlup('${url}', {{'${addresses.join("','")}'}, {'${spare.address}'}}, {selector='all'})"`,
+            `${ttlS} LUA A "ifurlup('${url}', {{'${addresses.join("','")}'}, {'${spare.address}'}}, {selector='all'${threshold}})"`,
         ),
       )
       writeFileSync(join(folder, 'named.conf'), `zone "${ZONE}" { type master; file "${folder}/zone"; };`)

@@ -7,6 +7,9 @@ import { AGENT_ADDRESS, nft, ORIGIN_PORT } from '../outage/origins.ts'
 import { endProcess } from '../peers/peer.ts'
 import { CACHES, type Fault, SCENES, SMALL_STANDBYS, shedPercent, type Trial } from './scenes.ts'
 
+/** Debian's nginx-light depends on it. */
+const ECHO_MODULE = '/usr/lib/nginx/modules/ngx_http_echo_module.so'
+
 /** The web servers of all trials, and the links to them. Packets are lost in the packet filter, which needs root. */
 export class FaultyOrigins {
   readonly #folder: string
@@ -16,6 +19,7 @@ export class FaultyOrigins {
 
   /**
    * One nginx listens on all addresses of the benchmark's own network namespace. A file `ADDRESS-PERCENT` turns errors on.
+   * With a file `ADDRESS-hang`, requests wait for an hour, or until the client gives up.
    * At a small standby, `ADDRESS/PATH-PERCENT` adds errors for one path. Requests are logged for the addresses in `counted`.
    */
   constructor(folder: string, counted: readonly string[]) {
@@ -27,14 +31,16 @@ export class FaultyOrigins {
     for (const { spare } of SMALL_STANDBYS) mkdirSync(join(folder, spare.address))
     writeFileSync(
       join(folder, 'nginx.conf'),
-      `daemon off; master_process off; pid nginx.pid; events { worker_connections 16000; multi_accept on; }
+      `load_module ${ECHO_MODULE}; daemon off; master_process off; pid nginx.pid; events { worker_connections 16000; multi_accept on; }
 http { log_format probe '$msec $server_addr $uri'; access_log ${folder}/probes.log probe if=$counted;
   map $server_addr $counted { ${counted.map((address) => `${address} 1;`).join(' ')} }
   ${percents.map((percent) => `split_clients $request_id $drawn${percent} { ${percent}% ${percent}; * none; }`).join('\n')}
   ${sheds.map((percent) => `split_clients shed$request_id $shed${percent} { ${percent}% ${percent}; * none; }`).join('\n')}
   server { listen ${ORIGIN_PORT} backlog=4096;
     ${errors.join('\n')}
-    return 200 ok; }
+    if (-f ${folder}/$server_addr-hang) { break; }
+    return 200 ok;
+    location / { echo_sleep 3600; } }
   server { ${SMALL_STANDBYS.map(({ spare }) => `listen ${spare.address}:${ORIGIN_PORT};`).join(' ')}
     ${errors.join('\n')}
     ${sheds.map((percent) => `if (-f ${folder}/$server_addr$uri-$shed${percent}) { return 503 no; }`).join('\n')}
@@ -70,6 +76,7 @@ http { log_format probe '$msec $server_addr $uri'; access_log ${folder}/probes.l
   async fail({ scene: { fault, burstMs }, addresses, spare }: Trial): Promise<void> {
     const address = addresses[0]!
     if (fault === undefined) return
+    if (fault.kind === 'hang') return writeFileSync(join(this.#folder, `${address}-hang`), '')
     if (!('percent' in fault)) return nft(`add element ip unreliable ${fault.kind} { ${address} timeout ${burstMs}ms }`)
     if (fault.kind === 'loss') {
       // The agent stands at the faulty site. So it loses packets on its way to the spare site, and all others on theirs to the faulty one.

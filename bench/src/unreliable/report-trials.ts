@@ -95,7 +95,7 @@ export function reportTrials(run: Run): Section {
   return {
     title: 'How many requests fail',
     text: `A fault lasts ${seconds} s, unless its name says otherwise. Each trial has a site, a name and a spare site. windrose has no tuning key,
-and probes every ${intervalS} s. So does gdnsd where its column names a threshold.
+and probes every ${intervalS} s. So does gdnsd where its column names only a threshold.
 Every ${VISIT_MS / 1000} s a user resolves each name through an unbound. A request fails without status 200 within ${PATIENCE_MS / 1000} s.
 The column \`${FIXED}\` shows what happens without steering. A small standby carries ${100 * STANDBY_CAPACITY} % of the load, and sheds the excess.
 Seconds lost are the share of the requests that fail, summed over ${WATCHED * seconds} s.
@@ -141,13 +141,10 @@ ${spoiled === 0 ? '' : `${spoiled} trials do not count, because a balancer had l
       })),
       ...(titles.includes(OTHER)
         ? [
-            noMoreThanOther('leaving a dead site, later than the other version', left, 'dead', ' s'),
-            noMoreThanOther(
-              'probes of a healthy site in a minute, more than the other version',
-              probes,
-              'no fault',
-              '',
-            ),
+            ...DEAD.map((scene) => againstOther('seconds until left', left, scene, 1.05)),
+            ...PARTIAL.map((scene) => againstOther('failed requests', exposed, scene, 1.3)),
+            againstOther('needless moves', needless, sceneOf('50 % errors for 10 s'), 0.33),
+            ...STEADY.map((scene) => againstOther('probes', probes, scene, 1)),
           ]
         : []),
       { what: 'queries without an address', value: lost, max: 0, unit: '' },
@@ -187,6 +184,7 @@ const BUSY_MAX = 0.97
 const STALL_MAX_MS = 1000
 const PARTIAL = SCENES.filter(({ group }) => group === 'partial')
 const HARMFUL = SCENES.filter(({ group }) => group !== 'harmless' && group !== 'small standby')
+const DEAD = SCENES.filter(({ group }) => group === 'dead')
 const SMALL = SCENES.filter(({ group }) => group === 'small standby')
 const HARMLESS = SCENES.filter(({ group }) => group === 'harmless')
 /** The scenes whose probes are counted. */
@@ -197,16 +195,13 @@ function sceneOf(title: string): Scene {
   return SCENES.find((scene) => scene.title === title)!
 }
 
-/** A difference within two standard errors cannot be told from chance. */
-function noMoreThanOther(what: string, figure: Figure, title: string, unit: string): Goal {
-  const own = estimate(figure(OWN, sceneOf(title)))
-  const other = estimate(figure(OTHER, sceneOf(title)))
-  return {
-    what,
-    value: own.value - other.value,
-    max: Number((2 * Math.hypot(own.error, other.error)).toFixed(2)),
-    unit,
-  }
+/** The goal that a figure is at most `max` times that of the other version. Its title has the standard error of the ratio. */
+function againstOther(what: string, figure: Figure, scene: Scene, max: number): Goal {
+  const own = estimate(figure(OWN, scene))
+  const other = estimate(figure(OTHER, scene))
+  const value = own.value / other.value
+  const error = value * Math.hypot(own.error / own.value, other.error / other.value)
+  return { what: `${what} / ${OTHER}: ${scene.title} (± ${error.toFixed(2)})`, value, max, unit: '×' }
 }
 
 function sum(values: readonly number[]): number {

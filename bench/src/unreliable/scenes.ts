@@ -17,10 +17,13 @@ export interface Scene {
   readonly burstMs?: number
 }
 
-/** `percent` is the share of the packets in each direction that are lost, or of the requests that get status 503. */
+/**
+ * `percent` is the share of the packets in each direction that are lost, or of the requests that get status 503.
+ * An application that hangs accepts connections, and never responds.
+ */
 export type Fault =
   | { readonly kind: 'loss' | 'errors' | 'errors everywhere'; readonly percent: number }
-  | { readonly kind: 'silence' | 'refusal' }
+  | { readonly kind: 'silence' | 'refusal' | 'hang' }
 
 const loss = (percent: number): Fault => ({ kind: 'loss', percent })
 const errors = (percent: number): Fault => ({ kind: 'errors', percent })
@@ -40,11 +43,12 @@ export const SCENES: readonly Scene[] = [
   { ...MACHINE, title: 'one of two has 50 % errors', fault: errors(50), machines: 2 },
   { ...MACHINE, title: 'one of four has 20 % errors', fault: errors(20), machines: 4 },
   { group: 'dead', trials: [8, 0], title: 'dead', fault: loss(100) },
+  { group: 'dead', trials: [8, 0], title: 'the application hangs', fault: { kind: 'hang' } },
   { ...STEADY, title: 'no fault' },
   { ...STEADY, title: '1 % errors everywhere', fault: noise(1) },
   { ...STEADY, title: '2 % errors everywhere', fault: noise(2) },
   { ...BURST, title: '50 % errors for 5 s', fault: errors(50), burstMs: 5000 },
-  { ...BURST, title: '50 % errors for 10 s', fault: errors(50), burstMs: 10_000 },
+  { ...BURST, trials: [36, 0], title: '50 % errors for 10 s', fault: errors(50), burstMs: 10_000 },
   { ...BURST, title: 'silence for 1 s', fault: { kind: 'silence' }, burstMs: 1000 },
   { ...BURST, title: 'refusals for 1 s', fault: { kind: 'refusal' }, burstMs: 1000 },
   { ...SMALL, title: '40 % errors for 20 s', fault: errors(40), burstMs: 20_000 },

@@ -6,6 +6,7 @@ import { CHECK_DEFAULTS } from '@windrose/health'
 import { machineTime } from '../measure/machine-time.ts'
 import { type Rival, Rivals } from '../outage/rivals.ts'
 import { commandIn } from '../peers/windrose.ts'
+import { peerVersion } from '../report/describe-run.ts'
 import type { Suite } from '../suites/bench.ts'
 import { FaultyOrigins } from './faulty-origins.ts'
 import { type Batch, type Outcome, playTrials } from './play-trials.ts'
@@ -20,6 +21,7 @@ export const unreliableSites: Suite = async ({ folder, against, soakSeconds, say
   const origins = new FaultyOrigins(join(folder, 'faulty-origins'), counted)
   const lookups = new Lookups()
   const intervalS = CHECK_DEFAULTS.intervalMs / 1000
+  const powerdnsSettings = [...POWERDNS, ...(Number.parseInt(peerVersion('pdns_server'), 10) >= 5 ? [POWERDNS_5] : [])]
   const ttlOf = async ({ title, port }: Rival, [trial]: readonly Trial[]): Promise<number> => {
     const answer = await lookups.ask(port, trial!.name)
     if (answer === undefined) throw new Error(`${title} gave no address after its start: use an idle machine`)
@@ -31,8 +33,8 @@ export const unreliableSites: Suite = async ({ folder, against, soakSeconds, say
     if (against !== undefined && trials !== BATCHES[1])
       rivals.push(await starter.windrose(OTHER, '/other', { servers: 1, command: commandIn(against) }))
     const ttlS = await ttlOf(rivals[0]!, trials)
-    for (const [title, seconds] of POWERDNS) {
-      const powerdns = await starter.powerdns(title, { intervalS: seconds, ttlS })
+    for (const { title, ...settings } of powerdnsSettings) {
+      const powerdns = await starter.powerdns(title, { ...settings, ttlS })
       // PowerDNS starts to check an address when it is first asked for it.
       for (const { name } of trials) await lookups.ask(powerdns.port, name)
       rivals.push(powerdns)
@@ -40,6 +42,14 @@ export const unreliableSites: Suite = async ({ folder, against, soakSeconds, say
     rivals.push(await starter.gdnsd('gdnsd, defaults', {}, ttlS))
     for (const failures of [1, 3])
       rivals.push(await starter.gdnsd(gdnsdTitle(failures), { interval: intervalS, down_thresh: failures }, ttlS))
+    for (const failures of [4, 6])
+      rivals.push(
+        await starter.gdnsd(
+          `gdnsd, interval 2, \`down_thresh\` ${failures}`,
+          { interval: 2, down_thresh: failures },
+          ttlS,
+        ),
+      )
     return { trials, rivals }
   }
   const priority = getPriority()
@@ -107,5 +117,8 @@ interface Round {
 }
 
 const SETTLE_MS = 10_000
-/** The interval is all that its checks let you tune. */
-const POWERDNS = Object.entries({ 'PowerDNS, defaults': 5, 'PowerDNS, interval 1': 1 })
+const POWERDNS = [
+  { title: 'PowerDNS, defaults', intervalS: 5 },
+  { title: 'PowerDNS, interval 1', intervalS: 1 },
+]
+const POWERDNS_5 = { title: 'PowerDNS, interval 2, `minimumFailures` 3', intervalS: 2, minimumFailures: 3 }
