@@ -128,8 +128,7 @@ test('a restart during quick samples gives no verdict', async () => {
   await world.pass(20_000)
   world.origin = () => WELL
   await world.pass(8000)
-  expect(Object.values(world.prober.memory().scores)).toMatchObject([{ isUnreliable: false, isQuick: true }])
-  expect(earlyOf(world)).toBe(0)
+  expect(world.prober.memory().scores).toBeUndefined()
 })
 
 test.each([

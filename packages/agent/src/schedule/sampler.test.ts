@@ -24,12 +24,22 @@ test.each([
 })
 
 test.each([
+  ['nothing, if they take it down', 2000, []],
+  ['one failure, if they do not', 120_000, [{ points: 100 }]],
+])('a minute of refusals counts against a target as %s', async (_, downAfterMs, scores) => {
+  const world = await watchSites([1], { ...CONNECTING, downAfterMs })
+  world.origin = () => REFUSED
+  await world.pass(60_000)
+  expect(Object.values(world.prober.memory().scores ?? {})).toMatchObject(scores)
+})
+
+test.each([
   ['down_after', {}],
   ['a long down_after', { downAfterMs: 120_000 }],
   ['neither down_after nor fast_interval', { downAfterMs: undefined, fastIntervalMs: undefined }],
-])('with %s, an outage of a minute counts as one failure', async (_, timing) => {
+])('with %s, a silence of a minute counts as one failure', async (_, timing) => {
   const world = await watchSites([1], { ...CONNECTING, ...timing })
-  world.origin = () => REFUSED
+  world.origin = () => SILENT
   await world.pass(60_000)
   expect(Object.values(world.prober.memory().scores)).toMatchObject([{ points: 100 }])
   world.origin = () => WELL

@@ -2,7 +2,7 @@ import type { Check, ProbeResult, SampleOutcome } from '@windrose/health'
 
 /**
  * Picks the probes of one target that show which share of its requests fails. Follow-ups and the fast interval crowd around
- * failures, so a sample is a scheduled probe that follows a success, about one in each interval. A restart thus costs one failure,
+ * failures, so a sample is a scheduled probe that follows a success, about one in each interval. An outage thus costs one failure,
  * however long it takes.
  */
 export class Sampler {
