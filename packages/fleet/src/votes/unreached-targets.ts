@@ -7,7 +7,7 @@ import {
   TargetState,
   unmarked,
 } from '@windrose/health'
-import { BEAT_MS } from '@windrose/system'
+import { BEAT_MS, SILENCE_MS } from '@windrose/system'
 import { parseEndpointId } from '@windrose/text'
 import { type EndpointIndex, endpointFamily, type IndexedEndpoint } from '../table/endpoint-index.ts'
 import type { KnownVerdicts } from '../table/known-verdicts.ts'
@@ -34,6 +34,8 @@ export interface TargetReach {
   readonly failing: readonly string[]
   /** The number of those whose first result has not arrived. */
   readonly awaited: number
+  /** Since when vantages disagree, in milliseconds of LivedClock. */
+  readonly since: number
 }
 
 /** Whether most of the outside vantages with a result have never reached a target. A tie is not enough. */
@@ -80,8 +82,9 @@ export class UnreachedTargets {
   see(
     { endpointIndex: index, verdicts, contact }: ReachInputs,
     heard: readonly Process[],
-    { detailsOf, now }: VoteEvidence,
+    evidence: VoteEvidence,
   ): void {
+    const { now } = evidence
     if (!this.#hasRecalled) this.#endpoints = verdicts.listUnreached()
     this.#hasRecalled = true
     if (lacksContact(contact) || now < this.#restsUntil) return
@@ -91,7 +94,7 @@ export class UnreachedTargets {
     this.#inputs = inputs
     for (const { vantage } of heard) this.#heardAt.set(vantage, now)
     for (const [vantage, at] of this.#heardAt) if (now - at > KEPT_MS) this.#heardAt.delete(vantage)
-    this.#targets = this.#findTargets(index, heard, detailsOf)
+    this.#targets = this.#findTargets(index, heard, evidence)
     const isUsed = this.#endpoints.size > 0 || this.#targets.values().some(isMostlyUnreached)
     const read = this.#targets.size + (isUsed ? index.endpoints.length : 0)
     if (read > FEW) this.#restsUntil = now + read * REST_MS
@@ -109,7 +112,7 @@ export class UnreachedTargets {
   #findTargets(
     index: EndpointIndex,
     heard: readonly Process[],
-    detailsOf: VoteEvidence['detailsOf'],
+    { detailsOf, now }: VoteEvidence,
   ): Map<string, TargetReach> {
     const { targets } = index
     const found = new Map<string, TargetReach>()
@@ -128,11 +131,17 @@ export class UnreachedTargets {
         else if (stanceOf(states, detail, targets, i) === 'fails') failing.add(vantage)
       }
       const before = this.#targets.get(id)
+      const since = before?.since ?? now
+      // A vantage has no vote for a moment when its check changes, and its last failure may be one of the former check.
+      if (failing.size === 1 && now - since < SILENCE_MS) {
+        for (const vantage of failing) awaited.add(vantage)
+        failing.clear()
+      }
       const isKept = (vantage: string): boolean => this.#heardAt.has(vantage) && !reached.has(vantage)
       for (const vantage of before?.reached.filter(isKept) ?? []) if (!failing.has(vantage)) reached.add(vantage)
       for (const vantage of before?.failing.filter(isKept) ?? []) failing.add(vantage)
       const open = [...awaited].filter((vantage) => !reached.has(vantage) && !failing.has(vantage))
-      found.set(id, { reached: [...reached], failing: [...failing].sort(), awaited: open.length })
+      found.set(id, { reached: [...reached], failing: [...failing].sort(), awaited: open.length, since })
     }
     return found
   }
