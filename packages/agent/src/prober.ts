@@ -258,12 +258,14 @@ export function startProber(
     onResult: (target, result) => {
       if (result.outcome !== 'inconclusive') observe(durations, target.check.type, result.durationMs)
       const { sweeps } = reporter
+      const isDown = (): boolean => reporter.stateOf(target.id) === TargetState.down
+      const wasDown = isDown()
       const isNeeded = scheduler.isNeeded(target.id) && !hasVerdict(scores.get(target.id))
       const judged = isNeeded ? { ...target, check: { ...target.check, rise: 1 } } : target
       if (!result.isLimit)
         reporter.take(judged, { ...result, silenceMs: uplink.silenceMs(target) }, clock.monotonicMs())
       // Lost packets take a target down too, but by timeouts.
-      const isRestart = reporter.stateOf(target.id) === TargetState.down && result.durationMs < target.check.timeoutMs
+      const isRestart = !wasDown && isDown() && result.durationMs < target.check.timeoutMs
       if (result.outcome === 'success' || isRestart) scores.endRun(target.id, result.outcome === 'failure')
       hosts.take(target, result)
       details.set(target.id, addResult(details.get(target.id), result, clock.monotonicMs(), now()))

@@ -64,8 +64,9 @@ test('behind an uplink that loses most packets, silence must last longer', async
 })
 
 test('errors, and timeouts of the own site, cause no query', async () => {
-  const { world, settle, fail } = setUp('+-+--++')
+  const { world, uplink, settle, fail } = setUp('+-+--++')
   fail('ord', ERROR)
+  uplink.suspect(targetAt('ord'))
   fail('ams', TIMEOUT)
   await settle()
   expect(world.queries).toBe(0)

@@ -25,8 +25,8 @@ export interface UplinkOptions {
 export class Uplink {
   readonly #options: UplinkOptions
   readonly #tests = new TokenBucket(TESTS_BURST, TEST_MS)
-  /** The targets whose latest probe has timed out. */
-  readonly #timedOut = new Set<string>()
+  /** For the targets whose latest probe has failed: whether it has timed out. */
+  readonly #timedOut = new Map<string, boolean>()
   /** While the control servers lose packets: the samples of each site that have passed in a row. */
   readonly #passes = new Map<string, number>()
   #losesUntil = Number.NEGATIVE_INFINITY
@@ -57,14 +57,14 @@ export class Uplink {
 
   /** Notes the result of any probe. */
   seeResult(target: ProbeTarget, { outcome, durationMs }: ProbeResult): void {
-    if (outcome === 'failure' && durationMs >= target.check.timeoutMs) this.#timedOut.add(target.id)
+    if (outcome === 'failure') this.#timedOut.set(target.id, durationMs >= target.check.timeoutMs)
     else this.#timedOut.delete(target.id)
   }
 
   /** Notes a sample, and returns whether it counts. A response with an error always does. */
   weighSample(target: ProbeTarget, sample: SampleOutcome): boolean {
     const { id, site } = target
-    const isLost = sample === 'stalled' || (sample === 'failed' && this.#timedOut.has(id))
+    const isLost = sample === 'stalled' || (sample === 'failed' && this.#timedOut.get(id) === true)
     if (site !== undefined && this.#losesControls)
       this.#passes.set(site, isLost ? 0 : (this.#passes.get(site) ?? 0) + 1)
     if (isLost) this.suspect(target)
@@ -77,13 +77,14 @@ export class Uplink {
    */
   silenceMs(target: ProbeTarget): number {
     const isOpen = this.#isTesting && this.#options.clock.monotonicMs() - this.#cleanAt > TEST_MS
-    if (!this.#timedOut.has(target.id) || !this.leadsOut(target) || !(this.isLossy || isOpen)) return 0
+    if (!this.#timedOut.get(target.id) || !this.leadsOut(target) || !(this.isLossy || isOpen)) return 0
     return this.#answeredShare < HEAVY_BELOW ? HEAVY_SILENCE_MS : TOTAL_SILENCE_MS
   }
 
-  /** Call it when probes of a target are late. */
+  /** Call it when a target is in doubt. One that responds with errors is no reason for a test. */
   suspect(target: ProbeTarget): void {
-    if (!this.#losesControls && this.leadsOut(target)) void this.#test(GAP_MS)
+    if (!this.#losesControls && this.leadsOut(target) && this.#timedOut.get(target.id) !== false)
+      void this.#test(GAP_MS)
   }
 
   /** Repeats the test while packets are lost. Call it about once a second. */
