@@ -9,7 +9,7 @@ test.each(Object.keys(EVENTS))('a receiver that waits gets only the pages that a
   expect((await play(nightHistory(1, [title]))).breach).toBeUndefined()
 })
 
-test.each([1, 54, 8, 15])('the origin of seed %d wobbles for ten minutes, and makes one or two pages', async (seed) => {
+test.each([1, 6, 8, 15])('the origin of seed %d wobbles for ten minutes, and makes one or two pages', async (seed) => {
   expect((await play(judgedWobble(seed))).breach).toBeUndefined()
 })
 
