@@ -20,7 +20,7 @@ export interface UplinkOptions {
  * are no evidence against another site (C15). See docs/decisions/a-vantage-may-be-the-broken-side.md.
  *
  * After a probe of another site was late, it sends a few queries to the control servers. If each loses a share too, the uplink is lossy,
- * unless two sites are reached without any loss. Total silence is no share: the connectivity test deals with that.
+ * unless two sites are reached without any loss. If no query is answered at all, the connectivity test decides.
  */
 export class Uplink {
   readonly #options: UplinkOptions

@@ -244,7 +244,7 @@ export class Doubts {
     return true
   }
 
-  /** A pool of which more than half stays up can wait for `rise`. */
+  /** Probes the machines of a target's pool that are down, and lets them skip `rise`, unless most of the pool is still up. */
   #probeFallenNeighbours({ target }: Watched): void {
     const { clock, mayFall, turns } = this.#options
     const { pool, family, check } = target

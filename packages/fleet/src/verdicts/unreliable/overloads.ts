@@ -53,8 +53,8 @@ export type SavedOverloads = Readonly<Record<string, Overload>>
 
 /**
  * Finds the pools that fail from overload. Overload that takes pools down in turn leaves no time for a comparison. So pools that fall
- * under each other's clients share them (C11). One such fall is no evidence: the pool must work again without the clients, and a second
- * fall must follow. See docs/decisions/overload-is-shared.md.
+ * under each other's clients share them (C11). A single fall may be an outage, so sharing begins only if the pool recovers and a
+ * second fall follows. See docs/decisions/overload-is-shared.md.
  */
 export class Overloads {
   /** Grows with each change that the other servers must learn of. */
