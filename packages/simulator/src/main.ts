@@ -24,7 +24,7 @@ was judged and excused. Exits with 1 if one breaks.
   --count NUMBER     search so many seeds
   --subjects A,B     only these: ${SUBJECTS.map(({ name }) => name).join(', ')}
   --set NAME         histories of health alone: single (each fault in turn), several, or written;
-                     of the alarm alone: outages, or company (each seed is an hour without an outage);
+                     of the alarm alone: outages, splits, or company (each seed is an hour without an outage);
                      of sites that half work: gray, paths, bursts, evidence, overloads, regret or firewalls;
                      of origins that limit their clients: limits;
                      of the share of requests that fail: shares; of its history: availability;

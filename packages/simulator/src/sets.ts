@@ -1,6 +1,7 @@
 import type { SimulatedHistory } from './history.ts'
 import { outageAlone } from './subjects/alarm/alarm.ts'
 import { companyHour } from './subjects/alarm/company.ts'
+import { splitHistory } from './subjects/alarm/splits.ts'
 import { availabilityHistory } from './subjects/availability/histories.ts'
 import { blinkHistory, DATABASE_BLINK } from './subjects/blinks/histories.ts'
 import { evidenceHistory } from './subjects/gray/evidence.ts'
@@ -22,6 +23,7 @@ export const SETS: Readonly<Record<string, (seed: number) => SimulatedHistory>> 
   single: singleFault,
   several: severalFaults,
   outages: outageAlone,
+  splits: (seed) => splitHistory(seed),
   company: companyHour,
   standby: (seed) => standbyHistory(seed),
   gray: grayHistory,

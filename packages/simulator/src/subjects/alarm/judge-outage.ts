@@ -7,6 +7,7 @@ import {
   openPages,
   RANK_MS,
   ranksBefore,
+  topicOf,
 } from '../../evidence/notice.ts'
 import { readServerStatus } from '../../evidence/truth.ts'
 import { formatTimelineTime } from '../../history.ts'
@@ -137,15 +138,32 @@ export class OutageJudge {
     this.#world.rule('A5 status', brokenBy(flaw))
   }
 
-  /** A7: no server that hears the witness resolves its page. */
+  /** A7: no server that hears the witness resolves its page. The page of a lone server may give way to another open one. */
   #judgeEnd(server: ServerMachine, witness: Witness, page: ArrivedNotice): void {
     const world = this.#world
-    const end = noticesOf(world).find(({ kind, status, at }) => kind === page.kind && status === 'up' && at > page.at)
-    if (end === undefined) world.rule('A7 lasting', KEPT)
-    else if (this.#contacts.between(world.server(end.from.name), server).sureMs === 0) {
+    const end = noticesOf(world).find(
+      (notice) => topicOf(notice) === topicOf(page) && notice.status === 'up' && notice.at > page.at,
+    )
+    if (end === undefined || (this.#isOfLoneServer(page) && this.#page !== undefined)) world.rule('A7 lasting', KEPT)
+    else if (this.#contacts.between(world.server(end.from.name), server).sureMs > 0)
+      world.rule('A7 lasting', broken(`${this.#format(server, witness)}, but ${end.from.name} resolves the page`))
+    else if (this.#aloneSince(server) === undefined) {
       world.rule('A7 lasting', 'EH10')
       this.#witnesses.delete(server)
-    } else world.rule('A7 lasting', broken(`${this.#format(server, witness)}, but ${end.from.name} resolves the page`))
+    }
+  }
+
+  /** Whether a notice of the alarm has a vantage as its subject, as those of a server that hears no other. */
+  #isOfLoneServer({ subject }: ArrivedNotice): boolean {
+    return this.#world.layout.sites.includes(subject)
+  }
+
+  /** Since when a server has surely heard no other one. Undefined if it may hear one. */
+  #aloneSince(server: ServerMachine): number | undefined {
+    const { servers, timeline } = this.#world
+    const contacts = servers.flatMap((other) => (other === server ? [] : this.#contacts.between(server, other)))
+    if (!contacts.every(({ isLost }) => isLost)) return undefined
+    return timeline.now - Math.min(...contacts.map(({ lostMs }) => lostMs))
   }
 
   #judgePage(server: ServerMachine, witness: Witness): void {
@@ -158,16 +176,23 @@ export class OutageJudge {
     world.rule(ruling === KEPT && this.#page!.kind !== 'answers_failing' ? 'A5 by incident' : 'A5', ruling)
   }
 
-  /** A witness leaves a pause after the last message, and waits for the servers that rank before it. */
-  #deadlineOf(server: ServerMachine, { seenAt }: Witness): number {
+  /**
+   * A witness leaves a pause after the last message, and waits for the servers that rank before it. If it lost all others before its
+   * alarm fired, they cannot know that it needs their page, so it has ALONE_MS to replace one that has ended.
+   */
+  #deadlineOf(server: ServerMachine, { since, seenAt }: Witness): number {
     const { servers, network } = this.#world
-    const dueAt = Math.max(seenAt + BEYOND_MS, this.#pagedAt + TRANSPORT_MS)
+    const aloneAt = this.#aloneSince(server) ?? Number.POSITIVE_INFINITY
+    const replacedAt = this.#pagedAt >= since && aloneAt < seenAt + BEYOND_MS ? aloneAt + ALONE_MS + TRANSPORT_MS : 0
+    const dueAt = Math.max(seenAt + BEYOND_MS, this.#pagedAt + TRANSPORT_MS, replacedAt)
     const ahead = servers.filter(
       (other) => ranksBefore(other.member, server.member) || !network.reachesControl(server.member),
     )
     const heard = ahead.filter((other) => other !== server && !this.#contacts.between(server, other).isLost)
     const turnMs = heard.length * RANK_MS
-    const last = noticesOf(this.#world).findLast(({ kind, at }) => kind === 'answers_failing' && at <= dueAt + turnMs)
+    const last = noticesOf(this.#world)
+      .filter((notice) => !this.#isOfLoneServer(notice) || notice.subject === server.member.site)
+      .findLast(({ kind, at }) => kind === 'answers_failing' && at <= dueAt + turnMs)
     return Math.max(dueAt, (last?.at ?? 0) + UPDATE_MS + TRANSPORT_MS) + turnMs + BEAT_MS
   }
 
@@ -186,5 +211,7 @@ const UNREACHED_MS = 12_000
 /** A6: a server that fails the connectivity test waits so long for votes before it goes by its own results. */
 const BLOCKED_MS = 16_000
 const UPDATE_MS = 20_000
+/** A server that has heard no other one for so long pages in the name of its own vantage. */
+const ALONE_MS = 45_000
 /** A server has seen an address pass, and has written that to its disk. */
 const SAVED_MS = 12_000
