@@ -29,6 +29,7 @@ import { addRemovals, addRollouts } from './subjects/rollouts/rollouts.ts'
 import { addWeb } from './subjects/services/static-services.ts'
 import { shareFleet, withRecovery, withScenes } from './subjects/shares/histories.ts'
 import { DEAD, withStandby } from './subjects/shares/written.ts'
+import { EndpointFile } from './subjects/sources/files.ts'
 import { FLEET } from './world/faults.ts'
 import { ask } from './world/user.ts'
 
@@ -63,12 +64,22 @@ export const TRIGGERS: Readonly<Record<string, () => SimulatedHistory>> = {
       faultStep({ kind: 'storeless', at: FLEET }, WARM_MS + 11_500, 5000),
       spell([AMS], 'erring', 11),
     ]),
+  'slow-check-fails': () => shopHistory({ check: 'patient' }, 70_000, () => [spell([AMS], 'off', 5, 30)]),
   'pushes-end-after-a-cut': () =>
     shopHistory({ check: 'pushed' }, 90_000, ({ history }) => {
       // Only a server that probes finds out that it is cut off.
       addWeb(history)
       return [faultStep({ kind: 'cut', at: 'ord' }, WARM_MS, 25_000), spell([AMS, ORD], 'off', 60)]
     }),
+  'image-with-another-file': () => {
+    const history = beginHistory(1, layoutOf(['ams', 'ord'], { isSigned: false }), 0)
+    const file = new EndpointFile(history, { site: 'ams' }, 2)
+    file.installWith(file.pool.living.slice(-2))
+    history.steps.push(faultStep({ kind: 'wiped', at: 'ns2' }, 20_000, 3000))
+    // The new file has addresses that the image had too.
+    file.change(45_000, file.pool.living.slice(-3))
+    return { ...history, endMs: 70_000 }
+  },
   'removals-during-a-rollout': () => {
     const history = beginHistory(1, layoutOf(['ams', 'ord']), 0)
     addRollouts(history).apply(WARM_MS, 'ns1', 'another check that passes')

@@ -47,6 +47,8 @@ export class Outside {
   hasRoutine = false
   /** The pools of the subject `clients`, by `service/site`. */
   readonly pools: Map<string, KnownPool> = new Map()
+  /** By `service/site`: when the source of a pool last listed only addresses without a machine. No repair ends that harm. */
+  readonly deadListedAt: Map<string, number> = new Map()
   readonly #timeline: Timeline
 
   constructor(timeline: Timeline) {

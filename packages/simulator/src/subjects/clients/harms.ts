@@ -17,7 +17,7 @@ export interface ActualHarm {
   /** From `seenAt` until `lastSeenAt`, all servers surely saw the harm. */
   readonly seenAt: number
   lastSeenAt: number
-  /** From `deadAt` until `lastDeadAt`, no probe could pass. Undefined if callers have caused the harm. */
+  /** From `deadAt` until `lastDeadAt`, all its listed addresses failed. Undefined if callers have caused the harm. */
   readonly deadAt: number | undefined
   lastDeadAt: number
   /** The times, before and after the harm, at which all its machines worked, and all servers saw that. */
@@ -53,8 +53,10 @@ export class Harms {
       addresses.some((address) => machines.some(({ member }) => network.probe(member, address) === outcome))
     for (const watched of now < WARM_MS || views.length === 0 ? [] : this.#watched) {
       const { name, service, pool, addresses, wellAt, wellTimes, last } = watched
-      // A check that cannot run passes no probe, although the endpoint may work.
-      const isDead = !mayGive('success', addresses) && mayGive('failure', addresses)
+      // Nobody probes a removed address. A check that cannot run passes no probe, although the endpoint may work.
+      const probed = addresses.filter((address) => views.some((facts) => facts(address).listing !== 'removed'))
+      const isDead =
+        !mayGive('success', addresses) && probed.length > 0 && probed.every((address) => mayGive('failure', [address]))
       watched.deadAt = isDead ? (watched.deadAt ?? now) : undefined
       const { deadAt } = watched
       if (last !== undefined && deadAt === last.deadAt) last.lastDeadAt = now

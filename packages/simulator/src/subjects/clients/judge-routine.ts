@@ -1,4 +1,5 @@
 import type { IncidentBody } from '@windrose/api'
+import { isUnreached } from '../../evidence/truth.ts'
 import { WARM_MS } from '../../history.ts'
 import type { ServerMachine } from '../../host/server-machine.ts'
 import { broken, KEPT } from '../../ruling.ts'
@@ -43,8 +44,12 @@ export class RoutineJudge {
     const [usual] = preferenceOf(client)
     const own = usual === undefined ? [] : addressesOf(usual, client.family)
     if (own.length === 0 || !isServing(this.#service, usual!, facts, isHealthy)) return
-    const exception = !this.#isSteady(usual!) && 'EC3'
     const isKept = own.some((address) => answer.includes(address))
+    const isOutranked =
+      !isKept &&
+      own.every((address) => isUnreached(world, address)) &&
+      answer.some((address) => !isUnreached(world, address))
+    const exception = this.#isSteady(usual!) ? isOutranked && 'EH6' : 'EC3'
     world.rule('C3', exception || (isKept ? KEPT : breaks(`${usual!.site} has always had enough up`)))
   }
 

@@ -139,7 +139,7 @@ export class UnreliableJudge {
     const says = `${pool} is ${isUnreliable ? 'unreliable' : 'reliable'}, but the status of ${server.name} has`
     // A pool that has just fallen is reported as down. When it is up again, its problem returns only a beat later.
     const { now } = world.timeline
-    if (status.endpoints.some(({ service, verdict }) => service === name && verdict === 'down')) this.#downAt = now
+    if (hasDown(status, name, world.layout.sites[0]!)) this.#downAt = now
     const isDown = now - this.#downAt <= STATUS_MS
     const hasProblem = status.problems.some(({ kind, subject }) => kind === 'pool_unreliable' && subject === pool)
     const hasNote = status.notes?.some(({ kind, service }) => kind === 'unreliable' && service === name)
@@ -173,6 +173,19 @@ export class UnreliableJudge {
       world.rule('C8 pages', open.some(names) ? KEPT : unnamed)
     }
   }
+}
+
+/** Whether a status has an endpoint of a service as down. One that falls while it flaps shows that only in the incident of its site. */
+function hasDown({ endpoints, incidents }: StatusBody, name: string, site: string): boolean {
+  const failing = incidents.flatMap((incident) =>
+    incident.site === site && incident.upAt === null ? incident.services : [],
+  )
+  return (
+    endpoints.some(({ service, verdict }) => service === name && verdict === 'down') ||
+    failing.some(
+      ({ service, now, isUnreliable, isFlapping }) => service === name && !now && !isUnreliable && !isFlapping,
+    )
+  )
 }
 
 /** So many failed probes are to be expected at each vantage before the judge insists. */

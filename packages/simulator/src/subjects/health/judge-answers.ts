@@ -222,9 +222,12 @@ async function judgeStart(
 }
 
 async function judgeKept(sample: AnswerSample, address: string): Promise<void> {
-  const { world, answer, isSimple, isOnly, breaks } = sample
+  const { world, server, answer, isSimple, isOnly, breaks } = sample
   const promise = isOnly('uplink') ? 'H13' : isOnly('clock') ? 'H16' : 'H2'
   const isKept = answer.includes(address)
+  // H2 promises nothing for a server without a working vantage. Its last verdicts expire one by one.
+  const isBlind = world.network.probe(server.member, address) === 'inconclusive'
+  if (promise === 'H2' && isSimple && !isKept && isBlind && storesOf(world, server.member) === '') return
   const exception = isSimple ? !isKept && (await whyLeftOut(sample, address, promise === 'H2')) : 'EH4'
   world.rule(promise, exception || (isKept ? KEPT : breaks(`${address} is healthy`)))
 }

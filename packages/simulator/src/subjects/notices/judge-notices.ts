@@ -64,7 +64,8 @@ export class NoticeJudge {
     const isRepaired = world.network.faults.length === 0 && quietMs(world) >= endedMs(world.layout)
     for (const [topic, notices] of this.#topics) {
       if (await hasProblem(world, notices.at(-1)!)) this.#lastedAt.set(topic, world.timeline.now)
-      if (isRepaired && world.timeline.now - (this.#lastedAt.get(topic) ?? 0) >= endedMs(world.layout))
+      const lastedAt = Math.max(this.#lastedAt.get(topic) ?? 0, deadListedAt(world, notices.at(-1)!))
+      if (isRepaired && world.timeline.now - lastedAt >= endedMs(world.layout))
         world.rule('A7', exception || (await this.#judgeEnd(world, notices)))
     }
   }
@@ -131,6 +132,12 @@ async function isRecent(world: World, site: string, ms: number): Promise<boolean
       return true
   }
   return false
+}
+
+/** When a source last listed only dead addresses for a pool of which a page says that it is down. */
+function deadListedAt({ outside }: World, { kind, status, subject, incident }: ArrivedNotice): number {
+  const services = kind === 'site_down' && status === 'down' ? incident.services : []
+  return Math.max(0, ...services.map(({ service }) => outside.deadListedAt.get(`${service}/${subject}`) ?? 0))
 }
 
 /** Whether a server still has the problem of an open notice. Other judges test whether `status` is right about it. */

@@ -29,7 +29,7 @@ export class Circumstances {
     const { stores } = this.#world.layout
     const keepsStore = stores.some((store) => states.every((state) => state.reachesStore(first.member, store)))
     const runsSince = this.#hearing.sureSince(first, first)
-    // A start lasts until the server has read all its stores.
+    // A start lasts until the server has read all its stores. That takes several beats after one was slow.
     const earlier = this.#world.network.statesSince(runsSince, this.#sentAt - REJOIN_MS)
     const isUnread = (store: NetworkMember): boolean =>
       states.some((state) => state.reachesStore(first.member, store)) &&
@@ -38,12 +38,14 @@ export class Circumstances {
       stores.some(isUnread) ||
       this.#world.network.episodes.some(
         ({ fault, from, to }) =>
-          fault.kind === 'slow' && from < runsSince + STARTING_MS && to > this.#sentAt - STARTING_MS,
+          fault.kind === 'slow' && from < runsSince + STARTING_MS && to > this.#sentAt - REJOIN_MS,
       )
     // It answers queries before it has given up on a store that it cannot reach.
     const awaitsStore = stores.some((store) => earlier.some((state) => !state.reachesStore(first.member, store)))
     const isReady = Math.max(first.readyAt, runsSince + (awaitsStore ? STARTING_MS : 0)) < this.#sentAt
-    return isReady && !isStillReading && (keepsStore || !stores.some(hasLost))
+    // A process whose disk hangs takes long to stop.
+    const isStopping = states.some((state) => state.has('stopped', first.name))
+    return isReady && !isStillReading && !isStopping && (keepsStore || !stores.some(hasLost))
   }
 
   /** Whether a server that may be waited for has been held up in one of the ways of ER4. */

@@ -117,7 +117,10 @@ export class EndpointFile {
   #claim(moment: SourceMoment, server: ServerMachine, address: string): Claim | Exception {
     const { sure, possible } = votersOf(moment, server)
     const recent = (other: ServerMachine): readonly Reading[] => this.#readings.recent(other)
-    const witnesses = sure.filter((other) => this.#installed.size === 0 || this.#witnesses.has(other))
+    // A server that may still have the reading of its image has not surely seen the last change.
+    const hasSeen = (other: ServerMachine): boolean =>
+      this.#witnesses.has(other) && !recent(other).includes(this.#image)
+    const witnesses = sure.filter((other) => this.#installed.size === 0 || hasSeen(other))
     const isRead = witnesses.some((other) => recent(other).every((reading) => reading?.includes(address)))
     const listed = this.#listed.getOrInsertComputed(server.process, () => new Set())
     const isDenied = possible.some((other) => recent(other).some((reading) => reading?.includes(address) === false))

@@ -83,6 +83,9 @@ class Watch {
       const last = this.#claims.get(address)
       if (last === undefined || last.claim !== claim) this.#claims.set(address, { claim, since: now })
     }
+    const isListed = (address: string): boolean => this.#claims.get(address)!.claim === 'listed'
+    if (pool.dead.some(isListed) && !pool.living.some(isListed))
+      world.outside.deadListedAt.set(`${pool.name}/${pool.site}`, now)
     if (pool.fixed !== undefined && !this.#claims.has(pool.fixed))
       this.#claims.set(pool.fixed, { claim: 'listed', since: now })
     const serving = this.#claims
