@@ -25,6 +25,8 @@ export interface OwnStoreState {
   other: EntryVersion | undefined
   /** Whether the store has an entry of a newer format under this name. */
   isNewerFormat: boolean
+  /** Whether the last read returned what this process had written last. */
+  hasLastWrite: boolean
 }
 
 /** The state of a store that this process has not written to yet. */
@@ -35,6 +37,7 @@ export function createOwnStoreState(): OwnStoreState {
     parts: new Map(),
     other: undefined,
     isNewerFormat: false,
+    hasLastWrite: false,
   }
 }
 
@@ -137,7 +140,8 @@ export class OwnEntry {
   check(place: OwnStoreState, asked: Pick<OwnStoreState, 'written' | 'octets'>, value: ReadValue, now: number): void {
     const octets = value instanceof Uint8Array ? value : undefined
     place.isNewerFormat = false
-    if (octets !== undefined && (place.octets?.equals(octets) || asked.octets?.equals(octets))) return
+    place.hasLastWrite = octets !== undefined && (place.octets?.equals(octets) || asked.octets?.equals(octets)) === true
+    if (place.hasLastWrite) return
     const entry = this.openBeat(octets)
     place.isNewerFormat = entry === NEWER_FORMAT
     const found = typeof entry === 'string' ? undefined : entry

@@ -4,6 +4,7 @@ import {
   type FleetKeys,
   formatPublicKey,
   isReplicas,
+  maxOf,
   memberOf,
   readWriterKey,
   SILENCE_MS,
@@ -170,6 +171,14 @@ export class Replicator {
   /** Whether some store is connected, and has not refused the last read. */
   get reachesStore(): boolean {
     return this.#sessions.some(({ isReached }) => isReached)
+  }
+
+  /**
+   * The latest time after which a store has worked for so long that every living writer was heard, in milliseconds of LivedClock. It
+   * stands still while no store works, because silence then proves nothing.
+   */
+  get watchedFrom(): number {
+    return maxOf(this.#sessions.map(({ watchedFrom }) => watchedFrom))
   }
 
   /** Sets the body of the next beats. `isUrgent`: writes it at once and notifies others. */

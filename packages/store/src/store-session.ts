@@ -42,6 +42,9 @@ export class StoreSession {
   #newFor = NEW_BEATS
   /** Since when the store has answered all reads. Milliseconds of LivedClock. */
   #answersSince: number | undefined
+  /** When the last beats began in which the store answered and lacked no write of this process. The newest comes first. */
+  #workedAt: readonly number[] = []
+  #watchedFrom = Number.NEGATIVE_INFINITY
   #isListed = false
   #isRefusing = false
   #isRead = false
@@ -64,10 +67,12 @@ export class StoreSession {
     try {
       const { own, mayWrite, isAgent, clock } = this.#context
       const wasUp = this.#store.link.up
+      const beganAt = clock.monotonicMs()
       const isThere = await this.#poll(await this.#findWriters(count))
       this.#newFor = isThere ? this.#newFor - 1 : NEW_BEATS
       this.#isRefusing = wasUp && !isThere
       if (!isThere) return
+      if (this.#place.hasLastWrite || this.#place.octets === undefined) this.#noteWorking(beganAt)
       parts = this.#readParts()
       const isFirstWrite = mayWrite() && this.#place.written.incarnation === 0
       // An agent needs none of its earlier parts, and may not read them.
@@ -91,6 +96,11 @@ export class StoreSession {
 
   get isReached(): boolean {
     return this.#store.link.up && !this.#isRefusing
+  }
+
+  /** See `Replicator.watchedFrom`. */
+  get watchedFrom(): number {
+    return this.#watchedFrom
   }
 
   /** Whether the store has an entry of a newer format under this process's name. */
@@ -117,6 +127,13 @@ export class StoreSession {
     if (!this.#context.own.hasName || this.#place.written.incarnation === 0) return
     // Only the former entry shows whether the store has lost the parts. Commands keep their order, so the write need not wait.
     await Promise.all([this.#poll([]), this.#write(true)])
+  }
+
+  /** Counts beats and not seconds, because a slow store slows the beats of all writers alike. */
+  #noteWorking(at: number): void {
+    const before = at - (this.#workedAt[0] ?? at) > SILENCE_MS ? [] : this.#workedAt
+    this.#workedAt = [at, ...before].slice(0, SETTLED_BEATS)
+    if (this.#workedAt.length === SETTLED_BEATS) this.#watchedFrom = this.#workedAt[SILENCE_MS / BEAT_MS - 1]!
   }
 
   /** Counts the store as read once it has answered for SILENCE_MS. What is still missing then was evicted, is invalid or is too large. */
@@ -270,6 +287,8 @@ export class StoreSession {
 /** The beats between two searches for writers: a minute. In between, an agent reads one server at each beat. */
 const LIST_BEATS = 30
 const NEW_BEATS = 3
+/** After so many beats of a store that has returned, the other writers have connected to it too. */
+const SETTLED_BEATS = 5
 const LISTED_MAX = 2000
 /** The time between two reads that follow hints, and the number of writers in one read. */
 const HINT_MS = 50

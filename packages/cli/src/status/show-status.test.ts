@@ -319,6 +319,12 @@ test('the short status lists servers and stores only if one of them needs attent
   expect(lost).not.toContain('STORE')
 })
 
+test('without a store, status shows the state of a silent server as unknown', () => {
+  const servers = [{ vantage: 'fra', name: 'ns2', state: 'silent', heardSecondsAgo: 9, version: '1', revision: 'a' }]
+  const stores = [{ store: 'redis://a', up: false, since: NOW, reason: 'timeout' }]
+  expect(formatShortStatus({ ...HEALTHY, servers, stores })).toMatch(/^fra\/ns2 +unknown/m)
+})
+
 async function run(status, options) {
   const written = jest.spyOn(process.stdout, 'write').mockReturnValue(true)
   jest.spyOn(ControlClient.prototype, 'send').mockResolvedValue(status)

@@ -7,6 +7,9 @@ import { formatUtcTime } from '../times.ts'
 /** Tables of the servers, agents and stores; empty if this server has no store. `unwell` leaves out the tables without a fault. */
 export function fleetTables({ servers, agents, stores, now }: StatusBody, which: 'all' | 'unwell'): readonly string[] {
   if (stores.length === 0) return []
+  const silent = stores.some(({ up }) => up) ? paint('red', 'unreachable') : paint('yellow', 'unknown')
+  const stateText = (state: StatusBody['agents'][number]['state']): string =>
+    state === 'silent' ? silent : paint(state === 'voting' ? 'green' : 'yellow', state)
   const serverRows = servers.map(({ revision, answersAlike, queriesPerSecond, ...server }, index) => [
     `${server.vantage}/${server.name}`,
     stateText(server.state),
@@ -51,13 +54,6 @@ export function fleetTables({ servers, agents, stores, now }: StatusBody, which:
 
 function rateText(rate: number | null | undefined): string {
   return rate == null ? '-' : number(rate)
-}
-
-function stateText(state: StatusBody['agents'][number]['state']): string {
-  return paint(
-    state === 'voting' ? 'green' : state === 'silent' ? 'red' : 'yellow',
-    state === 'silent' ? 'unreachable' : state,
-  )
 }
 
 function formatLastHeard(secondsAgo: number | null): string {

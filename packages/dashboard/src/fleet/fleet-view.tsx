@@ -173,7 +173,7 @@ function WitnessCells({ state, heardSecondsAgo, disagreesOn, disagreesOnMore }: 
 function describeState(state: Witness['state'], heardSecondsAgo: number | null): string {
   if (state === 'voting') return 'voting'
   if (state === 'cut off') return 'cut off, not voting'
-  return heardSecondsAgo === null ? 'unreachable' : `last heartbeat ${formatRoughDuration(heardSecondsAgo * 1000)} ago`
+  return heardSecondsAgo === null ? 'no heartbeat' : `last heartbeat ${formatRoughDuration(heardSecondsAgo * 1000)} ago`
 }
 
 function describeRefusal({ message, problems }: NonNullable<StatusBody['config']['lastError']>): string {

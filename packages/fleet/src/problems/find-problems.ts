@@ -46,6 +46,7 @@ export function findProblems(
       strangers,
       peers: fleet.roster.members,
       silentMs: (key) => clock.timeMs() - (fleet.roster.heardAt(key) ?? clock.timeMs()),
+      isMissed: (peer) => isMissed(fleet, peer),
       basis: votes.basis,
       now: clock.now(),
     }),
@@ -58,6 +59,13 @@ export function findProblems(
     ['servers_differ', findDifferences(own, peers)],
     ['own_key_not_trusted', distrust ? [{ level: 'error', subject: '', about: THIS_SERVER, message: distrust }] : []],
   ])
+}
+
+/** Whether a store has worked for long enough since a member was last heard, in this process or an earlier one. */
+function isMissed({ replication, roster, contact }: FleetView, { key, ageMs, knownMs }: Peer): boolean {
+  const { watchedFrom } = replication.replicator
+  if (Number.isFinite(watchedFrom)) return contact.at.now - Math.min(ageMs, knownMs) < watchedFrom
+  return (roster.heardAt(key) ?? Number.POSITIVE_INFINITY) < (replication.watchedAt ?? 0)
 }
 
 /**

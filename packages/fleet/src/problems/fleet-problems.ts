@@ -22,6 +22,8 @@ export interface FleetSituation {
   readonly peers: readonly Peer[]
   /** For how long a peer is known to be silent, including the time before this process started. */
   readonly silentMs: (key: string) => number
+  /** Whether a peer's silence is its own, and not that of the stores. */
+  readonly isMissed: (peer: Peer) => boolean
   readonly basis: VoteTally['basis']
   /** The time in milliseconds of `LivedClock`. */
   readonly now: number
@@ -84,32 +86,20 @@ const BASIS: Readonly<Record<VoteTally['basis'], string>> = {
   nobody: 'keeping the last verdicts',
 }
 
-function lostPeers({ peers, silentMs }: FleetSituation): readonly FoundProblem[] {
-  return peers.flatMap(({ key, kind, vantage, name, isAlive, ageMs, knownMs, body }): FoundProblem[] => {
+function lostPeers({ peers, silentMs, isMissed }: FleetSituation): readonly FoundProblem[] {
+  return peers.flatMap((peer): FoundProblem[] => {
+    const { key, kind, vantage, name, isAlive, ageMs, knownMs, body } = peer
     const subject = `${vantage}/${name}`
+    const warn = (text: string): FoundProblem[] => [
+      { level: 'warn', subject, about: { machine: subject }, message: `${kind} ${subject} ${text}` },
+    ]
     // It may have been lost before this process started.
-    if (!isAlive && (Number.isFinite(ageMs) || knownMs >= SILENCE_MS + BEAT_MS)) {
+    const isSilent = !isAlive && (Number.isFinite(ageMs) || knownMs >= SILENCE_MS + BEAT_MS)
+    if (isSilent && isMissed(peer)) {
       const last = Number.isFinite(ageMs) ? formatSpan(ageMs) : `over ${formatAge(Math.max(knownMs, silentMs(key)))}`
-      return [
-        {
-          level: 'warn',
-          subject,
-          about: { machine: subject },
-          message: `${kind} ${subject} lost: last heartbeat ${last} ago`,
-        },
-      ]
+      return warn(`lost: last heartbeat ${last} ago`)
     }
-    if (isAlive && body.cut) {
-      return [
-        {
-          level: 'warn',
-          subject,
-          about: { machine: subject },
-          message: `${kind} ${subject} is cut off: its connectivity test fails; not voting`,
-        },
-      ]
-    }
-    return []
+    return body.cut && Number.isFinite(ageMs) ? warn('is cut off: its connectivity test fails; not voting') : []
   })
 }
 

@@ -14,6 +14,7 @@ export interface SavedReplication {
   readonly zones?: unknown
   /** When a process that had read the stores last saved the state, in epoch milliseconds. */
   readonly currentAt?: number | undefined
+  readonly watchedAt?: number | undefined
   /** Whether the server has yet to hear its fleet. */
   readonly unheard?: unknown
 }
@@ -35,6 +36,7 @@ export class Replication {
   readonly hasStores: boolean
   readonly #clock: Clocks
   readonly #savedAt: number | undefined
+  readonly #savedWatchedAt: number | undefined
   readonly #onCaughtUp: (() => void)[] = []
   #hasHeard: boolean
   #hasCaughtUp: boolean
@@ -53,6 +55,7 @@ export class Replication {
     this.#hasCaughtUp = !this.hasStores
     this.#clock = clock
     this.#savedAt = saved?.currentAt
+    this.#savedWatchedAt = saved?.watchedAt
     this.zones = new FleetZones(options.trust, saved?.zones, configuration)
     this.uptimes = new PeerUptimes(options.clock)
     const isTakeover = mayWrite?.() === false
@@ -118,6 +121,12 @@ export class Replication {
   /** When the state was last up to date, in epoch milliseconds. A start that reads no store does not make it younger. */
   get currentAt(): number | undefined {
     return this.#hasCaughtUp ? this.#clock.timeMs() : this.#savedAt
+  }
+
+  /** `Replicator.watchedFrom` in epoch milliseconds. Until a store works, it is that of an earlier process. */
+  get watchedAt(): number | undefined {
+    const agoMs = this.#clock.now() - this.replicator.watchedFrom
+    return Number.isFinite(agoMs) ? Math.round(this.#clock.timeMs() - agoMs) : this.#savedWatchedAt
   }
 
   /** Number of exchanges with the stores since the start, including failed ones. */

@@ -29,6 +29,7 @@ export function* makeSavedFleet(
     roster: fleet.roster.saved,
     zones: replication.zones.marks,
     currentAt: replication.currentAt,
+    watchedAt: replication.watchedAt,
     ...(replication.hasHeard ? {} : { unheard: true }),
   }
 }
@@ -46,6 +47,8 @@ export interface SavedFleet extends SavedInstructions, SavedRecords {
   readonly zones: readonly string[]
   /** When a process that had read the stores last saved the state, in epoch milliseconds. */
   readonly currentAt: number | undefined
+  /** The members that were last heard before this time are lost. Epoch milliseconds. */
+  readonly watchedAt: number | undefined
   /** Present only until the server has heard its fleet. */
   readonly unheard?: true
 }

@@ -106,6 +106,7 @@ const SAVED_FLEET = z.object({
   roster: UNCHECKED,
   zones: UNCHECKED,
   currentAt: z.number().optional().catch(undefined),
+  watchedAt: z.number().optional().catch(undefined),
   unheard: UNCHECKED,
 })
 

@@ -200,9 +200,14 @@ export class TestServer {
       vantage = name,
       startedAt = 1 + name.charCodeAt(0) / 1000,
       later,
+      keys,
       ...settings
     }: FixtureSettings &
-      Pick<Partial<FleetOptions>, 'saved' | 'startedAt'> & { vantage?: string; later?: (run: () => void) => void } = {},
+      Pick<Partial<FleetOptions>, 'saved' | 'startedAt'> & {
+        vantage?: string
+        later?: (run: () => void) => void
+        keys?: Pick<FleetOptions, 'sign' | 'trust'>
+      } = {},
   ) {
     this.#configuration = configurationFor(settings)
     const log = (level: string) => (_: object, message: string) => void this.lines.push(`${level}: ${message}`)
@@ -212,6 +217,7 @@ export class TestServer {
         version: '1',
         startedAt,
         namespace: 'test',
+        ...keys,
         stores: memories.map((memory) => new MemoryStore(memory)),
         startProber: (_, onStateChange) => {
           this.onStateChange = onStateChange

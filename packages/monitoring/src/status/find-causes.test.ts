@@ -70,3 +70,21 @@ test('another site without health data belongs to the cause only if it lacks the
   const problems = [SILENCE, { ...unconfirmed, notVoting: ['ams/ns'] }, { ...unconfirmed, notVoting: ['ams/ns2'] }]
   expect(causes({ problems })).toMatchObject([{ problems: [0, 1] }])
 })
+
+const lastStore = (at: number, store = 'redis://10.1.0.6') => problem('stores_lost', store, at, 'error')
+
+test('a site that fails together with the only store is lost, although no problem calls its server lost', () => {
+  expect(causes({ problems: [lastStore(3)], agents: [server('sin', 'silent')] })).toMatchObject([
+    { message: 'site ams is lost, with server ams/ns and store redis://10.1.0.6', since: second(3), problems: [0] },
+  ])
+})
+
+test.each([
+  ['the store was lost long before the endpoints', { problems: [lastStore(-3600, 'redis://redis.ams.example.com')] }],
+  ['the store was lost long after them', { problems: [lastStore(3600)] }],
+  ['the store is at another site', { problems: [lastStore(3, 'redis://redis.ord.example.com')] }],
+  ['nobody sees its endpoints', { problems: [lastStore(3), problem('endpoints_unconfirmed', 'ams')], incidents: [] }],
+  ['it has no server', { problems: [lastStore(3)], servers: [server('ord', 'voting')] }],
+])('without a store, a site is not called lost if %s', (_, facts) => {
+  expect(causes(facts)).toEqual([])
+})

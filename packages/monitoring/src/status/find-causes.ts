@@ -25,8 +25,17 @@ export function findCauses({ problems, incidents, sites, servers, agents }: Fact
     const there = peers.filter(({ vantage }) => vantage === site)
     if (countAlive(endpoints) > 0 || there.some(({ state }) => state !== 'silent')) return []
     const names = there.map(({ name }) => `${site}/${name}`)
-    const silences = problems.filter(({ kind, subject }) => kind === 'witness_lost' && names.includes(subject))
     const incident = incidents.find((open) => open.site === site)
+    const failedAt = Date.parse(incident?.firstFailureAt ?? incident?.downAt ?? '')
+    // Nobody is called lost without a store. The last store is then the evidence, if it has failed together with the endpoints.
+    const wentWithSite = ({ kind, level, subject, since }: Problem): boolean =>
+      kind === 'stores_lost' &&
+      level === 'error' &&
+      Math.abs(Date.parse(since) - failedAt) < TOGETHER_MS &&
+      seemsStoreOf(site, siteNames, subject, 0)
+    const silences = problems.filter((problem) =>
+      problem.kind === 'witness_lost' ? names.includes(problem.subject) : names.length > 0 && wentWithSite(problem),
+    )
     const isUnseen = problems.some(({ kind, subject }) => kind === 'endpoints_unconfirmed' && subject === site)
     if (silences.length === 0 || (incident === undefined && !isUnseen)) return []
     const lostAt = maxOf(silences.map(({ since }) => Date.parse(since)))
