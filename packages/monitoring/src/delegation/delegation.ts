@@ -1,3 +1,4 @@
+import { KINDS } from '@windrose/api'
 import type { Server } from '@windrose/core'
 import { type Name, readName } from '@windrose/dns'
 import { resolverAddresses } from '@windrose/dns-client'
@@ -78,7 +79,14 @@ export function startDelegation(server: Server): void {
         'delegation',
         problems.map((problem) => ({ ...problem, isSymptom: paged.has(problem.about.zones![0]!) || isNew })),
       )
-      checkAfter(isNew && problems.length > 0 ? FIRST_MS : everyMs, everyMs)
+      // A ticket must not come from an old result. It is sent soon after its problem begins, or after the page that hides it ends.
+      const isTicketAhead = fleet.problems.all.some(
+        ({ kind, since }) =>
+          kind === 'name_servers_unreachable' ||
+          (kind === 'delegation' && Math.abs(fleet.clock.timeMs() - since) < SENT_MS),
+      )
+      const soonMs = isNew ? FIRST_MS : isTicketAhead ? AGAIN_MS : everyMs
+      checkAfter(problems.length > 0 ? soonMs : everyMs, everyMs)
     })
     cancel = own
   }
@@ -111,6 +119,10 @@ export function startDelegation(server: Server): void {
 const FIRST_MS = 60_000
 /** The wait before the first check of DS records alone. No other server is asked, so nothing has to settle. */
 const DS_FIRST_MS = 2000
+/** The wait between two checks while a ticket may be sent. */
+const AGAIN_MS = 10_000
+/** By then a ticket has been sent, even if the first server has failed to send it. */
+const SENT_MS = 2 * KINDS.delegation.delayMs
 
 function zonesOf({ served }: Server): readonly (readonly [name: string, zone: DelegatedZone])[] {
   const { zones, keys, copies, configuration } = served.current.compiled
@@ -206,7 +218,10 @@ async function checkZones(
         apex,
         findings.map(({ level, message, hint }) => ({
           level,
-          subject: message,
+          // The details after the colon, such as serials, may change from check to check. That must not postpone the ticket.
+          subject:
+            known.get(apex)?.find(({ subject }) => subject.startsWith(`${message.split(': ')[0]}: `))?.subject ??
+            message,
           about: { zones: [apex] },
           message: `${message}: ${hint}`,
         })),

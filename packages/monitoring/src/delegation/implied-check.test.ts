@@ -1,5 +1,6 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { KINDS } from '@windrose/api'
 import { formatName, queryMessage, Rcode, ROOT, Rtype, readMasterFile } from '@windrose/dns'
 import { CONFIG, openFixture, startAgain, ZONE } from '@windrose/server/testing/server'
 import { TestClock } from '../../../system/src/testing/test-clock.ts'
@@ -137,6 +138,48 @@ test('by default, TCP is reported only if it has once worked', async () => {
     seen.push(await nextProblems())
   }
   expect(seen).toEqual([[], [], [expect.stringContaining('does not answer over TCP')]])
+})
+
+/** Silences the name server, until a check has found that. */
+async function openWithSilentServer(): Promise<void> {
+  await open()
+  await nextProblems()
+  delete world[OWN]
+  while (everything().length === 0) await clock.advance(1000)
+}
+
+test('a fault that is repaired after its first check is over before its ticket is due', async () => {
+  await openWithSilentServer()
+  await clock.advance(KINDS.delegation.delayMs - 15_000)
+  world[OWN] = SOA
+  await clock.advance(14_000)
+  expect(everything()).toEqual([])
+})
+
+test('a fault that a page has hidden for an hour is over soon after the page', async () => {
+  await openWithSilentServer()
+  const { problems } = server.fleet
+  const set = problems.set.bind(problems)
+  const page = { level: 'error', subject: APEX, about: { zones: [APEX] }, message: '' }
+  set('name_servers_unreachable', [page])
+  problems.set = (kind, found) => kind === 'name_servers_unreachable' || set(kind, found)
+  await clock.advance(12 * ROUND_MS)
+  world[OWN] = SOA
+  set('name_servers_unreachable', [])
+  await clock.advance(14_000)
+  expect(everything()).toEqual([])
+})
+
+test('a lasting fault stays one problem while its details change, and is soon checked at the usual interval', async () => {
+  await openWithSilentServer()
+  const [{ subject, since }] = everything()
+  world[OWN] = SOA
+  alter = ({ address }) => (address === OWN ? { rcode: Rcode.REFUSED } : undefined)
+  await clock.advance(ROUND_MS / 2)
+  expect(everything()).toMatchObject([{ subject, since, message: expect.stringContaining('REFUSED') }])
+  asked = []
+  await clock.advance(ROUND_MS / 2)
+  expect(askedAddresses()).not.toContain(PARENT)
 })
 
 test('with an interval, a name server that has never answered is reported', async () => {
