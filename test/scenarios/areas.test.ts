@@ -109,6 +109,7 @@ describe('a service that is steered by area', () => {
   test('a service that is steered by area has the same explanation from its file', async () => {
     const file = `${server.folder}/windrose.yaml`
     const told = await server.verb('explain', 'www.gslb.example', '--client', '17.64.1.0/24', '--current', file)
+    expect(told.output).toMatch(/^This client gets /)
     expect(told.output).toContain('  area       asn:64500 by asn.mmdb\n')
     expect(told.output).toContain('in the area 10.20.0.0/16, asn:64500')
   })
@@ -118,7 +119,8 @@ describe('a service that is steered by area', () => {
     async (by) => {
       const from = by === 'its file' ? ['--current', `${server.folder}/windrose.yaml`] : []
       const told = await server.verb('explain', 'www.gslb.example', '--client', 'country:US', ...from)
-      const [head, ...lines] = told.output.split('\n')
+      const [answer, , head, ...lines] = told.output.split('\n')
+      expect(answer).toMatch(/ in (the )?United States get /)
       const [, count] = /^country:US: [\d,.]+ \/24s and [\d,.]+ \/48s, in (\d+) client classes$/.exec(head!) ?? []
       const shares = lines
         .flatMap((line) => /^class \d+ of \d+: ([\d.]+) % of its \/24s/.exec(line)?.[1] ?? [])

@@ -30,11 +30,11 @@ export async function explain(input: InputOf<typeof EXPLAIN>): Promise<void> {
   else print(formatExplanation(explanation))
 }
 
-/** Formats the decision and the trace of each name; for an area, those of each client class. */
+/** Formats the answer in one sentence, then the decision and the trace of each name; for an area, those of each client class. */
 function formatExplanation(explanation: ExplanationBody | AreaExplanationBody): string {
-  if (!('classes' in explanation)) return `${clientText(explanation)}\n\n${explainHeadline(explanation).heading}`
-  const summary = explanation.parts.length > 0 ? `\n\n${explainHeadline(explanation).heading}` : ''
-  return areaExplanationText(explanation) + summary
+  const { heading } = explainHeadline(explanation)
+  if (!('classes' in explanation)) return `${heading}\n\n${clientText(explanation)}`
+  return (explanation.parts.length > 0 ? `${heading}\n\n` : '') + areaExplanationText(explanation)
 }
 
 function areaExplanationText({ question, units, classes, classesLeftOut }: AreaExplanationBody): string {
