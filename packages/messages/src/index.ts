@@ -43,6 +43,7 @@ export {
   formatLosses,
   formatPassiveCount,
   formatResolved,
+  hasErrors,
   nextLosses,
   repeatsIncident,
   rolloutOutcome,

@@ -67,6 +67,11 @@ export function formatLosses(lost: readonly string[]): string {
   return formatList(lost, 8, 'or')
 }
 
+/** Whether users are affected, or about to be. A prediction counts only further harm, so nothing then says "survives". */
+export function hasErrors({ problems }: Pick<StatusBody, 'problems'>): boolean {
+  return problems.some(({ level }) => level === 'error')
+}
+
 /** The losses that can still happen: a site that is lost cannot be lost again. */
 export function nextLosses({ losses, sites, causes }: StatusBody): StatusBody['losses'] {
   const lost = new Set([...causes.map(({ subject }) => subject), ...sites.filter(isSiteDown).map(({ name }) => name)])

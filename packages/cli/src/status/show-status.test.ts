@@ -4,6 +4,7 @@ import { incidentAt, movedTo } from '../../../messages/src/testing/incident.ts'
 import { capture } from '../../../terminal/src/testing/capture.ts'
 import { ControlClient } from '../client/control-client.ts'
 import { showStatus } from './show-status.ts'
+import { lossLines } from './status-summary.ts'
 import { formatShortStatus, formatStatus } from './status-text.ts'
 
 const API = 'http://127.0.0.1:1'
@@ -144,7 +145,7 @@ test('status begins with a lost site, and lists its consequences under it', () =
     problems: [problem('clock_wrong', 'the clock is wrong'), problem('witness_lost', 'server ams/ns1 lost')],
     incidents: [incident as never],
   })
-  expect(lines.slice(0, -2).map((line) => line.replace(/warn for .*?: /, ''))).toEqual([
+  expect(lines.slice(0, -1).map((line) => line.replace(/warn for .*?: /, ''))).toEqual([
     'site ams is lost',
     '  server ams/ns1 lost',
     '  site ams is down for web: timeout',
@@ -160,6 +161,14 @@ test.each([
   expect(firstLines({ ...HEALTHY, ...lost }).at(-1)).toBe('survives the loss of all stores')
 })
 
+test('the status of a site says what its loss would cost, but claims no survival while users are affected', () => {
+  const problems = [{ level: 'error', kind: 'service_unhealthy', subject: 'api', message: '', since: NOW }]
+  const losses = [...HEALTHY.losses, { of: 'iad', missing: ['no other site has a name server'] }]
+  expect(lossLines({ ...HEALTHY, problems, losses })).toEqual([
+    'would not survive the loss of iad: no other site has a name server',
+  ])
+})
+
 test('status does not claim that the loss of a site is survived while that is not known', () => {
   const unknown = 'set health.vantage'
   const losses = [{ of: 'fra', missing: [], unknown }, { of: 'iad', missing: [], unknown }, HEALTHY.losses[1]!]
@@ -169,7 +178,7 @@ test('status does not claim that the loss of a site is survived while that is no
   ])
 })
 
-test('status begins with problems and their duration, and what one more failure would cost', () => {
+test('status begins with problems and their duration, and predicts no further loss during an outage', () => {
   const lines = firstLines({
     ...HEALTHY,
     ready: false,
@@ -224,7 +233,6 @@ test('status begins with problems and their duration, and what one more failure 
     'restart needed to apply listen, health.stores',
     '1 of 2 endpoints are not up',
     'what to do: see service_unhealthy, site_down in docs/how-to/troubleshooting.md',
-    'would not survive the loss of fra: no other site has a name server',
     'report: windrose incident show fra-1',
   ])
 })

@@ -4,6 +4,7 @@ import {
   countAlive,
   departuresOf,
   formatLosses,
+  hasErrors,
   nextLosses,
   repeatsIncident,
   shownNotes,
@@ -82,7 +83,7 @@ export function lossLines(status: StatusBody): readonly string[] {
   const [doubt] = losses.flatMap(({ unknown }) => unknown ?? [])
   const inDoubt = losses.filter(({ unknown }) => unknown).map(({ of }) => of)
   return [
-    ...(survived.length === 0 ? [] : [`survives the loss of ${formatLosses(survived)}`]),
+    ...(survived.length === 0 || hasErrors(status) ? [] : [`survives the loss of ${formatLosses(survived)}`]),
     ...losses.flatMap(({ of, missing }) =>
       missing.length === 0 ? [] : [paint('yellow', `would not survive the loss of ${of}: ${missing.join('; ')}`)],
     ),

@@ -1,6 +1,6 @@
 import type { EndpointBody, StatusBody } from '@windrose/api'
 import { formatBuild } from '@windrose/api'
-import { describeUnconfirmed, failingNotes, shownVerdict } from '@windrose/messages'
+import { describeUnconfirmed, failingNotes, hasErrors, shownVerdict } from '@windrose/messages'
 import { formatAgeBetween, paint } from '@windrose/terminal'
 import { formatPlainCount } from '@windrose/text'
 import { formatUtcTime } from '../times.ts'
@@ -59,13 +59,14 @@ function summaryText(status: StatusBody): string {
   const isReported = status.problems.some(({ kind }) => kind === 'servers_differ')
   const differing = isReported || status.team !== undefined ? [] : differenceLines(status.servers)
   const wrong = [...wrongLines(status), ...differing.map((line) => paint('yellow', line))]
+  const isOutage = status.incidents.length > 0 || hasErrors(status)
   return [
     ...(wrong.length > 0 || failingNotes(status).length > 0 ? wrong : [paint('green', 'all healthy')]),
     ...connectionLines(status),
     ...remedyLines(status),
     ...noteLines(status),
     ...movedLines(status),
-    ...lossLines(status),
+    ...(isOutage ? [] : lossLines(status)),
     ...status.incidents.map(reportHint),
   ].join('\n')
 }

@@ -1,5 +1,5 @@
 import type { StatusBody } from '@windrose/api'
-import { formatLosses, nextLosses } from '@windrose/messages'
+import { formatLosses, hasErrors, nextLosses } from '@windrose/messages'
 import { formatList } from '@windrose/text'
 import type { JSX } from 'preact'
 
@@ -14,7 +14,7 @@ export function Redundancy({ status }: { readonly status: StatusBody }): JSX.Ele
   const losses = nextLosses(status)
   const impacts = Map.groupBy(losses, ({ missing, unknown }) => (unknown ? `unknown: ${unknown}` : missing.join('; ')))
   impacts.delete('')
-  const isWhole = stopped.length === 0 && losses.length === status.losses.length
+  const isWhole = !hasErrors(status) && losses.length === status.losses.length
   return (
     <>
       {stopped.length > 0 && <p class="harm">No healthy site is left for {formatList(stopped)}.</p>}

@@ -78,7 +78,7 @@ export function findGaps(fleet: Fleet, predictor: LossPredictor, self: ServerIde
   return configuration.sites.map(({ name }, site) => {
     const isServed = placed.some(({ vantage }) => vantage !== name)
     const { missing, doubts } = findMissing(fleet, predictor, site)
-    if (!isServed && unplaced.length === 0 && !fleet.replication.hasStores)
+    if (!isServed && unplaced.length === 0 && !fleet.replication.replicator.reachesStore)
       doubts.push({
         cause: 'name_server',
         text: 'this server has no store, so it cannot see the other name servers',
@@ -201,7 +201,7 @@ function hasFailingSource({ problems }: Fleet): boolean {
 export function lossPredictionInputs(fleet: Fleet, { health, maps, measured }: PredictedState): readonly unknown[] {
   const { prober, peers, endpointIndex } = fleet
   const inputs: unknown[] = [health.cells, health.roundTrips, maps, hasFailingSource(fleet)]
-  inputs.push(prober.isCut, prober.states(endpointIndex.list))
+  inputs.push(prober.isCut, fleet.replication.replicator.reachesStore, prober.states(endpointIndex.list))
   for (const { key, isAlive, body, states } of peers) inputs.push(key, isAlive, body.cut, states)
   // The failed probe of a named vantage becomes a vote by time alone.
   for (const { states } of fleet.voters()) inputs.push(states)

@@ -39,9 +39,9 @@ function predictOnce<Result>(
 const GAPS = new Memo<ReturnType<typeof findGaps>>()
 const LOSSES = new Memo<StatusBody['losses']>()
 
-function listLosses({ fleet, self, stores }: Server, predictor: LossPredictor): StatusBody['losses'] {
+function listLosses({ fleet, self }: Server, predictor: LossPredictor): StatusBody['losses'] {
   const sites = predictLosses(fleet, predictor, self).map(({ site, ...loss }) => ({ of: site, ...loss }))
-  if (stores.length === 0) return sites
+  if (!fleet.replication.replicator.reachesStore) return sites
   const hasOthers = fleet.peers.some(({ kind, isAlive }) => kind === 'server' && isAlive)
   return [
     ...sites,

@@ -47,6 +47,13 @@ test('readers of the setup share its predictions until a verdict changes', async
   expect([first, third].map((all) => all.includes('fra:unserved:web'))).toEqual([false, true])
 })
 
+test('once the last store is gone, the status no longer predicts its loss, or that this server is the only one', () => {
+  const predicted = () => server.status.summary('').losses.map(({ of }) => of)
+  expect(predicted()).toEqual(expect.arrayContaining(['all stores', 'this server']))
+  memory.isLost = true
+  expect(predicted()).toEqual(['fra', 'iad', 'sin'])
+})
+
 test('the headline of a notification predicts no losses', () => {
   const predict = jest.spyOn(LossPredictor.prototype, 'predict')
   statusHeadline(server.status.summary(''))
