@@ -62,9 +62,9 @@ export function findProblems(
 }
 
 /** Whether a store has worked for long enough since a member was last heard, in this process or an earlier one. */
-function isMissed({ replication, roster, contact }: FleetView, { key, ageMs, knownMs }: Peer): boolean {
+function isMissed({ replication, roster, clock }: FleetView, { key, ageMs, knownMs }: Peer): boolean {
   const { watchedFrom } = replication.replicator
-  if (Number.isFinite(watchedFrom)) return contact.at.now - Math.min(ageMs, knownMs) < watchedFrom
+  if (Number.isFinite(watchedFrom)) return clock.now() - Math.min(ageMs, knownMs) < watchedFrom
   return (roster.heardAt(key) ?? Number.POSITIVE_INFINITY) < (replication.watchedAt ?? 0)
 }
 
