@@ -23,7 +23,7 @@ const SENT = Object.keys(TABLE).filter((kind) => TABLE[kind].sentTo !== 'none')
 const KINDS = [...new Set([...PROBLEM_KINDS, ...SENT, ...CAUSES])]
 
 const RULES: readonly string[] = parse(read('deploy/prometheus/windrose.rules.yml')).groups.flatMap(({ rules }) =>
-  rules.map(({ alert }) => alert),
+  rules.flatMap(({ alert }) => alert ?? []),
 )
 const ALERTS = [...RULES, ...[...SENT, 'test'].map(alertnameOf)]
 

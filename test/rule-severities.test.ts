@@ -43,6 +43,11 @@ test.each(Object.entries(KINDS))(
   },
 )
 
+test('no annotation of the Prometheus rules names a file, which a phone could not open', () => {
+  const texts = RULES.flatMap(({ annotations = {} }) => Object.values(annotations))
+  expect(texts.filter((text) => /\w\/\w|\.md\b/.test(text))).toEqual([])
+})
+
 test('the Prometheus rules name only kinds of problem that exist', () => {
   const named = RULES.flatMap((rule) => readSelector(rule).kinds)
   expect(named.filter((kind) => !(kind in KINDS))).toEqual([])

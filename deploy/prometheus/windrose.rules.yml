@@ -4,12 +4,23 @@
 groups:
   - name: windrose
     rules:
+      # A dead process has no metrics. So its site is the vantage that it had last, and the other servers report the drain.
+      - record: instance:windrose_at_drained_site
+        expr: >-
+          label_replace(last_over_time(windrose_server_info[7d]) or last_over_time(windrose_agent_info[7d]), "site", "$1", "vantage", "(.*)")
+          and on (job, namespace, site) min by (job, namespace, site) (windrose_site_drained) == 1
       - alert: WindroseDown
-        expr: up{job=~".*windrose.*"} == 0
+        expr: up{job=~".*windrose.*"} == 0 unless on (job, instance) instance:windrose_at_drained_site
         for: 1m
         labels: { severity: page }
         annotations:
           summary: "{{ $labels.instance }} cannot be scraped: check that the process is running, and its log"
+      - alert: WindroseDown
+        expr: up{job=~".*windrose.*"} == 0 and on (job, instance) instance:windrose_at_drained_site
+        for: 1m
+        labels: { severity: ticket }
+        annotations:
+          summary: "{{ $labels.instance }} cannot be scraped, and its site is drained: start it before the drain ends"
       - alert: WindroseNotReady
         expr: windrose_ready == 0
         for: 5m

@@ -69,7 +69,7 @@ const FAULTS: Readonly<Record<string, readonly [alert: string, metrics: Series]>
   'a share of the requests to some machines of a pool': ['WindroseRequestsFailing', problem('requests_failing')],
   'a site under too many users': ['WindrosePoolsUnreliable', problem('pool_unreliable')],
   'all stores': ['WindroseProblem', problem('stores_lost')],
-  'a store takes seconds for each command': ['WindroseProblem', problem('witness_lost')],
+  'a store takes seconds for each command': ['WindroseProblem', problem('stores_lost')],
   'the host names of the stores do not resolve': [
     'WindroseStoreDown',
     { 'windrose_store_up{store="redis.fra"}': ALWAYS(0) },
@@ -205,6 +205,50 @@ test('an alert fires for every kind of problem', () => {
     samples: [{ labels: '{}', value: 1 }],
   }))
   expect(runPromtool(tests)).toBe('')
+})
+
+const DEAD = { up: '1x4 0x25', 'windrose_server_info{vantage="fra"}': '1x4 stale' }
+const drain = (values: string, labels = 'site="fra"', instance = 'ns2'): Series => ({
+  [`windrose_site_drained{${labels},job="windrose",instance="${instance}"}`]: values,
+})
+
+test('WindroseDown is a ticket only while the other servers of the fleet report that the site is drained', () => {
+  const agent = { up: DEAD.up, 'windrose_agent_info{agent="probe",vantage="fra"}': '1x4 stale' }
+  const cases = [
+    ['a server at a drained site', DEAD, drain(ALWAYS(1)), 'ticket'],
+    ['an agent at a drained site', agent, drain(ALWAYS(1)), 'ticket'],
+    ['the drain begins after the loss', DEAD, drain('0x9 1x20'), 'ticket'],
+    ['the drain has ended', DEAD, drain('1x9 0x20'), 'page'],
+    ['another site is drained', DEAD, drain(ALWAYS(1), 'site="iad"'), 'page'],
+    ['another fleet has drained the site', DEAD, drain(ALWAYS(1), 'site="fra",namespace="staging"'), 'page'],
+    ['the servers disagree', DEAD, { ...drain(ALWAYS(1)), ...drain(ALWAYS(0), 'site="fra"', 'ns3') }, 'page'],
+    ['no other server is left', DEAD, drain('1x9 stale'), 'page'],
+    ['the server was never scraped', { up: ALWAYS(0) }, drain(ALWAYS(1)), 'page'],
+  ]
+  const tests = cases.map(([name, own, others, severity]) => ({
+    name,
+    series: { ...Object.fromEntries(Object.entries(own).map(([key, values]) => [ofJob(key), values])), ...others },
+    expression: 'count by (severity) (ALERTS{alertname="WindroseDown",alertstate="firing"})',
+    samples: [{ labels: `{severity="${severity}"}`, value: 1 }],
+  }))
+  expect(runPromtool(tests)).toBe('')
+})
+
+test.each([
+  ['as a whole', {}, 1],
+  ['for a share of its clients', { share: 0.5 }, 0],
+  ['for a drill', { drill: true }, 0],
+  ['for one service', { target: { kind: 'pool', service: 'web', site: 'fra' } }, 0],
+])('the metrics say whether a site that is drained %s may be switched off', async (_, more, value) => {
+  const server = await openFixture()
+  const createdAt = server.fleet.clock.timeMs()
+  const drain = { id: 'a', target: { kind: 'site', site: 'fra' }, action: 'drain', reason: 'power', author: 'ann' }
+  await server.fleet.override({ ...drain, createdAt, expiresAt: createdAt + 600_000, ...more })
+  const text = await readText(streamMetrics(server.metrics.collect(), server.host.clock))
+  await server.close()
+  expect(server.fleet.overrides.inForce).toHaveLength(1)
+  expect(text).toContain(`windrose_site_drained{site="fra"} ${value}\nwindrose_site_drained{site="iad"} 0\n`)
+  expect(text).toContain(`windrose_server_info{vantage="${server.self.vantage}"} 1\n`)
 })
 
 test('no alert needs a series that endpoints=off leaves out', () => {

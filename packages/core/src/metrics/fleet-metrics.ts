@@ -19,6 +19,13 @@ export const FLEET_METRICS: readonly Metric<Server>[] = [
         value: fleet.problems.all.filter((problem) => problem.kind === kind).length,
       })),
   },
+  {
+    name: 'windrose_server_info',
+    type: 'gauge',
+    labelNames: ['vantage'],
+    help: 'Always 1; labelled with the vantage of the server.',
+    collect: ({ fleet }) => [{ labels: { vantage: fleet.vantage }, value: 1 }],
+  },
   STORE_UP,
   {
     name: 'windrose_witnesses',

@@ -23,6 +23,17 @@ export const HEALTH_METRICS: readonly Metric<Server>[] = [
     help: 'Endpoints at a site by the verdict that steering uses, overrides included.',
     collect: (server) => countByVerdict(server, 'site'),
   },
+  {
+    name: 'windrose_site_drained',
+    type: 'gauge',
+    labelNames: ['site'],
+    help: '1 while a site is drained as a whole, else 0. Drills and drains by alerts do not count.',
+    collect: ({ fleet }) =>
+      fleet.endpointIndex.configuration.sites.map(({ name: site }) => ({
+        labels: { site },
+        value: Number(fleet.outages.isUnderWork(site)),
+      })),
+  },
   ...ENDPOINT_METRICS,
   {
     name: 'windrose_transitions_total',

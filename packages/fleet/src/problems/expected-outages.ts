@@ -1,4 +1,5 @@
-import { announcedOutages, type Override } from '@windrose/overrides'
+import { announcedOutages, compileTarget, type Override } from '@windrose/overrides'
+import { isFullDrain } from '@windrose/text'
 
 /** The services that may fail without a page: somebody has announced their outage, or their owners do not expect them to work. */
 export class ExpectedOutages {
@@ -14,5 +15,16 @@ export class ExpectedOutages {
 
   get all(): ReadonlySet<string> {
     return new Set([...announcedOutages(this.#overrides()), ...this.idleHosts()])
+  }
+
+  /** Whether a site is drained as a whole, so that its machines may be switched off. Nobody does that for a drill, or after an alert. */
+  isUnderWork(site: string): boolean {
+    return this.#overrides().some(
+      (override) =>
+        override.target.kind === 'site' &&
+        isFullDrain(override) &&
+        (override.drill ?? override.alerts) === undefined &&
+        compileTarget(override.target, () => undefined)({ service: '', site, endpoint: '' }),
+    )
   }
 }
