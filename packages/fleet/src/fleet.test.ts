@@ -347,7 +347,7 @@ describe('servers that share a store', () => {
       { site: 'ord', missing: [] },
     ])
     await first.pass(12)
-    expect(first.lines).toContain('warn: server ord/ord lost: last heartbeat 8 s ago')
+    expect(first.lines).toContain('warn: server ord/ord lost: last heartbeat 10 s ago')
     await first.pass(60)
     expect(first.fleet.problems.all).toMatchObject([{ message: expect.stringMatching(/last heartbeat 7\d s ago$/) }])
     expect(lossesOfSites(first.fleet, { vantage: 'ams', name: 'ams' })[0]!.missing).toEqual([
