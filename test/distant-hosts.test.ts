@@ -5,7 +5,7 @@ import { Worker } from 'node:worker_threads'
 import { realMachine } from '@windrose/system'
 import { ControlClient } from '../packages/cli/src/client/control-client.ts'
 import { ClusterApi } from '../packages/kubernetes/src/cluster-api.ts'
-import { sendHeartbeat, sendNotice } from '../packages/server/src/host/receivers/send-notice.ts'
+import { sendHeartbeat, sendNotification } from '../packages/server/src/host/receivers/send-notification.ts'
 import { visitRedis } from '../packages/store/src/redis/visit-redis.ts'
 import { freePort } from '../packages/store/src/testing/free-port.ts'
 
@@ -69,9 +69,9 @@ function askStore(host) {
 }
 
 test.each([
-  ['a webhook', (host) => sendNotice({ kind: 'url', format: 'json', url: `http://${host}` }, {})],
+  ['a webhook', (host) => sendNotification({ kind: 'url', format: 'json', url: `http://${host}` }, {})],
   ['a heartbeat', (host) => sendHeartbeat({ url: `http://${host}` })],
-  ['a mail', (host) => sendNotice(mailbox(`smtp://${host}`), {})],
+  ['a mail', (host) => sendNotification(mailbox(`smtp://${host}`), {})],
   [
     'the command',
     (host, signal) => new ControlClient({ api: `https://${host}` }).send({ method: 'GET', path: '/livez' }, { signal }),
@@ -91,7 +91,7 @@ test.each([
 })
 
 test.each([
-  ['a webhook', (host) => sendNotice({ kind: 'url', format: 'json', url: `http://${host}` }, {})],
+  ['a webhook', (host) => sendNotification({ kind: 'url', format: 'json', url: `http://${host}` }, {})],
   ['the controller', (host) => askCluster(`http://${host}`)],
   ['a store', askStore],
 ])('%s gives the cause for each address if all fail', async (_, connect) => {

@@ -2,8 +2,8 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { PROBLEM_KINDS, KINDS as TABLE } from '@windrose/api'
 import { parse } from 'yaml'
-import { ALERTMANAGER } from '../packages/monitoring/src/notices/formats/alertmanager.ts'
-import type { NoticeMessage } from '../packages/monitoring/src/notices/formats/format.ts'
+import { ALERTMANAGER } from '../packages/monitoring/src/notifications/formats/alertmanager.ts'
+import type { NoticeMessage } from '../packages/monitoring/src/notifications/formats/format.ts'
 import { ROOT } from './source-files.ts'
 
 const GUIDE = read('docs/how-to/troubleshooting.md')

@@ -1,14 +1,15 @@
-import { type AlertKind, KINDS, NOTE_KINDS } from '../../packages/api/src/problems.ts'
+import { type AnyKind, KINDS, NOTE_KINDS } from '../../packages/api/src/problems.ts'
+import { INHIBITIONS, SOON_MS } from '../../packages/monitoring/src/problems/inhibitions.ts'
 import { formatSpan } from '../../packages/text/src/index.ts'
 import { type Blocks, formatTable, markCode } from './blocks.ts'
 import { MEANINGS } from './meanings.ts'
 
-/** The kinds of message that every receiver gets, the problems that are tickets, and the notes. */
+/** The kinds of message that every receiver gets, the problems that are tickets, the notes, and the inhibitions. */
 export function kindBlocks(): Blocks {
   const all = Object.entries(KINDS).map(([kind, rules]) => ({
     ...rules,
     kind,
-    meaning: MEANINGS[kind as AlertKind],
+    meaning: MEANINGS[kind as AnyKind],
     isNote: NOTE_KINDS.some((note) => note === kind),
     link: `[\`${kind}\`](how-to/troubleshooting.md#${kind})`,
   }))
@@ -24,6 +25,14 @@ export function kindBlocks(): Blocks {
     pages: formatTable(
       ['`kind`', '`severity`', 'sent when'],
       pages.map((entry) => [entry.link, `\`${entry.severity}\``, meaningOf(entry)]),
+    ),
+    inhibitions: formatTable(
+      ['sources', 'targets', 'with the same', 'only'],
+      INHIBITIONS.map(({ sources, targets, equal, isBrief, isForPeople }) => [
+        ...[sources, targets].map((names) => names.map((name) => `\`${name}\``).join(', ')),
+        equal,
+        [isForPeople && 'with `page_after`', isBrief && `within ${formatSpan(SOON_MS)}`].filter(Boolean).join(', '),
+      ]),
     ),
     tickets: tickets.map(({ link }) => link).join(',\n'),
     notes: formatTable(

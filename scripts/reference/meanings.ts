@@ -1,10 +1,10 @@
-import type { AlertKind } from '../../packages/api/src/problems.ts'
+import type { AnyKind } from '../../packages/api/src/problems.ts'
 
 /**
  * What each kind means, for the manual's tables of notes and of what every receiver gets. The texts are not in KINDS, because the dashboard
  * loads that.
  */
-export const MEANINGS: Readonly<Partial<Record<AlertKind, string>>> = {
+export const MEANINGS: Readonly<Partial<Record<AnyKind, string>>> = {
   answers_failing: 'Most answers for some clients are empty, or have only addresses that fail their probes.',
   requests_failing: 'The error rate of a service stays high for some clients.',
   pool_unreliable:

@@ -2,6 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { json } from 'node:stream/consumers'
+import { setTimeout as sleep } from 'node:timers/promises'
 import { freePort } from '../../packages/store/src/testing/free-port.ts'
 import { Origin } from '../support/origins.ts'
 import { eventually, Running } from '../support/processes.ts'
@@ -88,7 +89,11 @@ beforeAll(async () => {
   )
   writeFileSync(
     join(folder, 'alertmanager.yml'),
-    `route: { receiver: hook, group_by: [namespace], group_wait: 0s, group_interval: 1s }
+    `route:
+  receiver: hook
+  group_by: [namespace, update]
+  # The namespace "blip" has the default timers.
+  routes: [{ matchers: ['namespace != blip'], group_by: [namespace], group_wait: 0s, group_interval: 1s }]
 receivers: [{ name: hook, webhook_configs: [{ url: "http://127.0.0.1:${receiver.port}/" }] }]`,
   )
   port = await freePort()
@@ -144,4 +149,22 @@ test('an alert ends with its own pool while another stays down, and does not ret
   ])
   db.status = 200
   await untilFiring(0)
+})
+
+test('an outage just after a blip is passed on before group_interval has gone by', async () => {
+  const { web } = await startInstallation('blip', 0)
+  web.status = 503
+  await untilFiring(1)
+  web.status = 200
+  await untilFiring(0)
+  // Alertmanager has then flushed the group of the blip, and may still have it.
+  await sleep(30_000)
+  pages.length = 0
+  web.status = 503
+  expect(await untilFiring(1)).toMatchObject([{ update: '1' }])
+  await eventually(
+    () => pages,
+    () => pages.includes('blip firing'),
+    200_000,
+  )
 })

@@ -2,8 +2,8 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import { createServer } from 'node:http'
 import { dirname, join } from 'node:path'
 import tls from 'node:tls'
-import { EMAIL } from '../../packages/monitoring/src/notices/formats/email.ts'
-import { sendNotice } from '../../packages/server/src/host/receivers/send-notice.ts'
+import { EMAIL } from '../../packages/monitoring/src/notifications/formats/email.ts'
+import { sendNotification } from '../../packages/server/src/host/receivers/send-notification.ts'
 import { freePort } from '../../packages/store/src/testing/free-port.ts'
 import { LOGIN, startExim } from '../support/exim.ts'
 import { eventually } from '../support/processes.ts'
@@ -41,7 +41,7 @@ function send(url, { to = 'oncall@example.com', password = LOGIN.password, trust
     link: 'https://ns1/#now',
     incident: { id: 'fra-1' },
   }
-  return sendNotice(target, EMAIL.compose(message, { messageId: 'fra-1' })[0])
+  return sendNotification(target, EMAIL.compose(message, { messageId: 'fra-1' })[0])
 }
 
 test.each([
@@ -57,7 +57,7 @@ test.each([
       received: expect.stringContaining('with esmtpsa'),
       'message-id': '<fra-1@example.com>',
       'auto-submitted': 'auto-generated',
-      body: 'fra is down What to do: see site_down in docs/how-to/troubleshooting.md.\n\nIncident: fra-1\nDashboard: https://ns1/#now\n',
+      body: 'fra is down\n\nIncident: fra-1\nDashboard: https://ns1/#now\n',
     },
   ])
 })

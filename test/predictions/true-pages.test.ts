@@ -6,8 +6,8 @@ import { listChanges } from '../../packages/dashboard/src/timeline/changes.ts'
 import { timelineHeadline } from '../../packages/dashboard/src/timeline/headline.ts'
 import { toIncidentBody } from '../../packages/monitoring/src/incidents/incident.ts'
 import { stepIncidents } from '../../packages/monitoring/src/incidents/step-incidents.ts'
-import { composeNotice } from '../../packages/monitoring/src/notices/compose-notice.ts'
-import { harmsOf } from '../../packages/monitoring/src/notices/harms.ts'
+import { describeProblems } from '../../packages/monitoring/src/notifications/compose-text.ts'
+import { problemsOf } from '../../packages/monitoring/src/problems/incident-problems.ts'
 
 const SITES = ['ams', 'fra', 'iad', 'ord', 'sin']
 const SERVICES = ['web', 'api', 'vpn']
@@ -139,12 +139,10 @@ const forAllHistories = (check) =>
 test('the headline, notices and status claim only what is true of each site and service', async () => {
   await forAllHistories((history, { status, open }) => {
     const { heading, lead } = statusHeadline(status)
-    const headline = () => ({ heading, isHurt: true })
-    const context = { seenFrom: [], link: '', headline, titleOf: String, respondsWithErrors: () => false }
-    const lasting = (incident) => harmsOf(incident).filter(({ isOver }) => !isOver)
-    const notices = open.map(
-      (incident) => composeNotice({ kind: 'site_down', incident }, { ...context, harms: lasting(incident) }).text,
-    )
+    const incidents = (site) => open.find((incident) => incident.site === site)
+    const context = { seenFrom: [], sites: [], incidents, respondsWithErrors: () => false, findChange: () => undefined }
+    const failing = open.map(problemsOf).filter(({ length }) => length > 0)
+    const notices = failing.map((problems) => describeProblems('New', problems, context))
     for (const text of [heading, lead, ...notices, ...status.incidents.map(formatIncidentLine)])
       expectTrue(text, history)
   })

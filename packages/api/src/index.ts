@@ -19,7 +19,7 @@ export { EARLY_HEADERS, readLateOutcome } from './early-headers.ts'
 export { fitsLimit } from './fits-limit.ts'
 export { composeOpenApi } from './openapi.ts'
 export {
-  type AlertKind,
+  type AnyKind,
   isKind,
   KINDS,
   NOTE_KINDS,

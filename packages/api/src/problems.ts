@@ -1,17 +1,19 @@
 /** How urgent a message is: a `page` wakes somebody, and a `ticket` waits for working hours. */
 export type Severity = 'page' | 'ticket'
 
-/** How people hear of one kind of problem, note or incident. Who hears of it depends on what each one is `about`. */
+/** How people hear of one kind of problem. Who hears of it depends on what each one is `about`. */
 export interface KindRules {
+  /** What to do about it. A page must fit a phone, so it is short. */
+  readonly remedy?: string
   /** At the receivers under `notify`, and in the rules for Prometheus. With `none`, neither has it. */
   readonly severity: Severity | 'none'
   /** Which receivers get a message: all, only those with `problems: ticket`, or none. */
   readonly sentTo: 'all' | 'tickets' | 'none'
-  /** For how long `status` must have had it before a message is sent. */
+  /** For how long it must have lasted before a message is sent. */
   readonly delayMs: number
   /** One cause may take this long to show everywhere. So a message also names what would be due within this time. */
   readonly togetherMs?: number
-  /** Whether each subject has an alert of its own. A kind that may have thousands of subjects has one for all. */
+  /** Whether each subject has notifications of its own. A kind that may have thousands of subjects has one for all. */
   readonly groupBy: 'kind' | 'subject'
   /** Whether a server may need minutes after its start to find it again. It does not call it over until then. */
   readonly isFoundLate: boolean
@@ -44,13 +46,15 @@ export const PROBLEMS = {
     sentTo: 'none',
     remedy: 'Restore an endpoint. If only the check is wrong: windrose override set SERVICE up --for 1h --reason TEXT',
   },
-  /** The alarm has waited already. */
+  /** The alarm has waited already. Its notifications have a subject only if their sender hears no other server. */
   answers_failing: {
     ...PAGE,
+    groupBy: 'subject',
     remedy: 'Restore the endpoints, or end the override that keeps clients on them: windrose override list',
   },
   requests_failing: {
     ...PAGE,
+    groupBy: 'subject',
     remedy: 'Repair or drain the named endpoints, or end the override that keeps clients on them.',
   },
   /** If its clients have had an address before, `answers_failing` pages. */
@@ -62,6 +66,11 @@ export const PROBLEMS = {
   pool_too_small: { ...TICKET, remedy: 'Add or repair endpoints of the pool, or lower its min_healthy.' },
   /** Its clients often leave a moment later, when the scores of the other pools have arrived. */
   pool_unreliable: { ...PAGE, delayMs: 15_000, remedy: 'Look for packet loss, errors or overload at the site.' },
+  /** The page of the outage stays open meanwhile. */
+  awaits_failback: {
+    ...TICKET,
+    remedy: 'Check the pool, and run windrose failback. To leave its clients where they are, drain it.',
+  },
   alias_failing: { ...TICKET, remedy: 'Fix the resolver or the alias name.' },
   lapsed_endpoints_answered: {
     ...PAGE,
@@ -226,7 +235,7 @@ export const PROBLEMS = {
   },
 } satisfies Record<string, KindRules & { readonly remedy: string }>
 
-/** A working installation may have these on purpose, so they change no exit code. */
+/** The notes: problems of low severity. A working installation may have these on purpose, so they change no exit code. */
 const NOTES = {
   unreliable: UNSENT,
   endpoint_unreliable: TICKET,
@@ -248,25 +257,31 @@ const NOTES = {
   geo_database_old: UNSENT,
 } satisfies Record<string, KindRules>
 
-/** What receivers get of incidents. */
+/** The problems of incidents. `status` shows the incidents in their place. */
 const INCIDENTS = {
-  site_down: { ...PAGE, groupBy: 'subject' },
+  site_down: { ...PAGE, groupBy: 'subject', remedy: 'Repair the site. Details: windrose status' },
   /** The other sites fail one after the other, and one page should name them all. */
-  isolated: { ...PAGE, groupBy: 'subject', delayMs: 10_000 },
+  isolated: {
+    ...PAGE,
+    groupBy: 'subject',
+    delayMs: 10_000,
+    togetherMs: 10_000,
+    remedy: 'Check the network of this vantage, then the sites.',
+  },
 } satisfies Record<string, KindRules>
 
 /** The name of a kind of problem. */
 export type ProblemKind = keyof typeof PROBLEMS
 /** The name of a kind of note. */
 export type NoteKind = keyof typeof NOTES
-/** The name of any kind of problem, note or incident. */
-export type AlertKind = ProblemKind | NoteKind | keyof typeof INCIDENTS
+/** The name of any kind of problem, including the notes and those of incidents. */
+export type AnyKind = ProblemKind | NoteKind | keyof typeof INCIDENTS
 
 /**
  * The rules of every kind. It is the one table that `status`, a team's view, tickets and pages read. A test holds the Prometheus rules to
  * it.
  */
-export const KINDS: Readonly<Record<AlertKind, KindRules>> = { ...PROBLEMS, ...NOTES, ...INCIDENTS }
+export const KINDS: Readonly<Record<AnyKind, KindRules>> = { ...PROBLEMS, ...NOTES, ...INCIDENTS }
 
 /** The names of all kinds of problem. */
 export const PROBLEM_KINDS = Object.keys(PROBLEMS) as readonly ProblemKind[]
@@ -274,7 +289,7 @@ export const PROBLEM_KINDS = Object.keys(PROBLEMS) as readonly ProblemKind[]
 export const NOTE_KINDS = Object.keys(NOTES) as readonly NoteKind[]
 
 /** Whether this release knows a kind. A later one may have more. */
-export function isKind(name: string): name is AlertKind {
+export function isKind(name: string): name is AnyKind {
   return Object.hasOwn(KINDS, name)
 }
 

@@ -233,13 +233,13 @@ export type NotifyTarget = NotifyAddress & {
   readonly team?: string
   /** With `ticket`, it also gets the problems that are not paged. */
   readonly problems?: 'off' | 'ticket'
-  /** The severity of harm that leaves all clients a healthy address. Default: `page`. */
+  /** The severity of a failure that leaves all clients a healthy address. Default: `page`. */
   readonly failovers?: 'page' | 'ticket'
   /** `page_after`. With 0, a page neither waits nor stands for several sites. */
   readonly pageAfterMs?: number
 }
 
-/** A file that is read for each notice: its absolute path, and its text when the configuration was read. */
+/** A file that is read for each notification: its absolute path, and its text when the configuration was read. */
 export interface ReceiverFile {
   readonly file: string
   readonly text: string | undefined
@@ -250,7 +250,7 @@ export interface ReceiverUrl {
   /** Left out if the file `urlFile` (absolute path) has the URL. */
   readonly url?: string
   readonly urlFile?: string
-  /** What that file had when the configuration was read. A notice must get out even if the disk hangs. */
+  /** What that file had when the configuration was read. A notification must get out even if the disk hangs. */
   readonly loadedUrl?: string | undefined
   /** The only authorities that may have signed the receiver's certificate. */
   readonly ca?: ReceiverFile

@@ -41,7 +41,7 @@ export interface Host extends Machine {
    * Resolves to the receiver's time in epoch milliseconds, if its reply has one. Rejects with the reason of a failure. `signal` gives
    * up a mail, which may take minutes.
    */
-  readonly sendNotice: (target: NotifyTarget, body: object, signal?: AbortSignal) => Promise<number | undefined>
+  readonly sendNotification: (target: NotifyTarget, body: object, signal?: AbortSignal) => Promise<number | undefined>
   /** Calls the URL of a dead man's switch, and resolves to its reply. Rejects with the reason of a failure. */
   readonly sendHeartbeat: (target: ReceiverUrl) => Promise<string>
   /** Why the files or the program of a receiver cannot be used, if so. It sends nothing, and never rejects. */
@@ -50,7 +50,7 @@ export interface Host extends Machine {
   readonly startAnswering: (options: Omit<AnsweringOptions, 'transport' | 'held' | 'isSuccessor'>) => Promise<Answering>
 }
 
-/** The body of a notice for a receiver of the format `email`. */
+/** The body of a notification for a receiver of the format `email`. */
 export interface Mail {
   /** The left part of the Message-ID. Mailboxes drop a mail whose id they have seen. */
   readonly id: string
@@ -64,7 +64,7 @@ export const MAIL_MS_MAX: number = 300_000
 /**
  * The error of a receiver that has replied with a failure. Its own words are only in the message, so that every reader may see `summary`.
  */
-export class NoticeRefused extends Error {
+export class NotificationRefused extends Error {
   readonly summary: string
 
   constructor(summary: string, reply: string) {

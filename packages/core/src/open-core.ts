@@ -15,7 +15,6 @@ import { CatchUp } from './catch-up.ts'
 import { DamagedState } from './damaged-state.ts'
 import { addCoreMetrics } from './metrics/core-metrics.ts'
 import { Metrics } from './metrics/metric.ts'
-import { Notes } from './notes.ts'
 import { openFleet } from './open-fleet.ts'
 import { countedLoad, QueryRateMeter } from './query-rates.ts'
 import { Readiness } from './readiness.ts'
@@ -116,7 +115,6 @@ export function openCore(base: ServerBase, options: ServerOptions, restored: Res
     tokens: new Value<readonly KeptToken[]>([]),
     apiCertificate: new Value<Server['apiCertificate']['current']>(undefined),
     metrics: new Metrics(),
-    notes: new Notes(),
   }
   const server: Server = { ...core, catchUp: new CatchUp(core, hearing) }
   // After a takeover the verdicts of the previous process are used, so there is no wait.

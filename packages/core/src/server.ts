@@ -10,7 +10,6 @@ import type { DamagedState } from './damaged-state.ts'
 import type { Host } from './host.ts'
 import type { Lifecycle } from './lifecycle.ts'
 import type { Metrics } from './metrics/metric.ts'
-import type { Notes } from './notes.ts'
 import type { QueryRateMeter } from './query-rates.ts'
 import type { Readiness } from './readiness.ts'
 import type { Routes } from './routes.ts'
@@ -68,7 +67,6 @@ export interface Server extends ServerBase {
   /** The certificate that the control API presents, in PEM. The control API sets it. */
   readonly apiCertificate: Value<{ readonly file: string; readonly text: string } | undefined>
   readonly metrics: Metrics
-  readonly notes: Notes
 }
 
 /** The parts that load files and other sources into the served state. */

@@ -11,7 +11,15 @@ export type { FleetOptions } from './fleet-options.ts'
 export { blindProblem } from './problems/blind-spots.ts'
 export { CLOCK_TOLERANCE_MS } from './problems/find-problems.ts'
 export { behindProblem } from './problems/late-probers.ts'
-export { type FleetProblem, type FoundNote, type FoundProblem, Problems, THIS_SERVER } from './problems/problems.ts'
+export {
+  type FleetProblem,
+  type FoundNote,
+  type FoundProblem,
+  type Impact,
+  type Problem,
+  Problems,
+  THIS_SERVER,
+} from './problems/problems.ts'
 export type { UnservedSubject } from './problems/service-problems.ts'
 export {
   describeLosses,

@@ -1,7 +1,7 @@
 /**
  * The features that watch the fleet and tell people: incidents, the alarm, the status, notifications and availability.
  *
- * Read `incidents/incidents.ts` first, and then `notices/notices.ts`. Each folder is a feature, and the file with its name starts it.
+ * Read `incidents/incidents.ts` first, and then `notifications/notifications.ts`. Each folder is a feature, and the file with its name starts it.
  */
 
 export { startAlarm } from './alarm/alarm.ts'
@@ -24,7 +24,7 @@ export { addressesOfHost, groupZones } from './name-servers/follow-name-servers.
 export { LostServers } from './name-servers/lost-servers.ts'
 export { startNameServers } from './name-servers/name-servers.ts'
 export { listOutsideServers } from './name-servers/outside-servers.ts'
-export { startNotices } from './notices/notices.ts'
+export { startNotifications } from './notifications/notifications.ts'
 export { dnsAddresses } from './status/dashboard-url.ts'
 export { startStatus } from './status/status.ts'
 export type { StatusSummary } from './status/summary.ts'

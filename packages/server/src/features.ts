@@ -32,7 +32,7 @@ import {
   startIncidents,
   startLastingFaults,
   startNameServers,
-  startNotices,
+  startNotifications,
   startStatus,
   startUnreliable,
   watchTokens,
@@ -97,7 +97,7 @@ export function startFeatures(options: ServerOptions): { readonly run: ServerRun
     addObstacles: (open, summary) => withDrainObstacles(server, open, summary),
   })
   const lostServers = startNameServers(server, status.dashboards, traffic) // queries the name servers from all vantages
-  const notifier = startNotices(server, { incidents, recorder, alarms, history, status }) // pages and webhooks
+  const notifier = startNotifications(server, { incidents, recorder, alarms, history, dashboards: status.dashboards }) // pages and webhooks
   startHeartbeats(server, notifier) // calls dead man's switches
 
   // What operators try and change.

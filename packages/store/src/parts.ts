@@ -60,9 +60,9 @@ export const PARTS: Readonly<Record<PartName, PartKind>> = {
   challenges: { writers: 'servers', maxOctets: 4 * MIB },
   // The states that targets have pushed.
   pushes: { writers: 'servers', maxOctets: 4 * MIB },
-  // The notices that were sent.
+  // The notification log.
   told: { writers: 'servers', maxOctets: 4 * MIB },
-  // The alerts whose harm the server still sees, so that no other one resolves them.
+  // The problems that the server still sees, so that no other one resolves their notifications.
   firing: { writers: 'servers', maxOctets: 4 * MIB },
   // Which records of incidents the server has, and some that another one lacks.
   incidents: { writers: 'servers', maxOctets: 12 * MIB },

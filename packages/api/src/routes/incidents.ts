@@ -73,7 +73,7 @@ export const IncidentBody = named('IncidentBody', () =>
       ),
       cachesExpireAt: time.describe('when the last cached answer that points to the site expires'),
       outages: periods().describe(
-        'the last 50 periods in which the site failed for some service, by the verdicts; absent in a notice, and if the record does not say',
+        'the last 50 periods in which the site failed for some service, by the verdicts; absent in a notification, and if the record does not say',
       ),
       errors: periods().describe(
         'the same for the periods in which new connections could fail; the last one may end in the future',

@@ -17,7 +17,7 @@ export function startReload(server: Server, referrers: () => Referrers): void {
   const { routes, metrics, host, served } = server
   const { reloader, loadStatus } = server.loader
   metrics.add(RELOAD_METRICS, { served, loadStatus })
-  server.notes.add('geo_database_old', () =>
+  server.fleet.problems.watch('geo_database_old', () =>
     noteOldDatabases(served.current.compiled.geography.databases, host.clock.wallMs()),
   )
   reloader.guardWith((next) => guardChains(server, next))

@@ -61,7 +61,8 @@ async function restartWith(text) {
   await settle()
 }
 
-const tickets = () => server.notes.tickets.flatMap(({ kind, message }) => (kind === 'file_overruled' ? message : []))
+const tickets = () =>
+  server.fleet.problems.listNotes('sent').flatMap(({ kind, message }) => (kind === 'file_overruled' ? message : []))
 
 test('a file that changes under a revision is a note and a ticket, also after further restarts, until the next rollout', async () => {
   await restartWith(withTtl(OWN, 62))

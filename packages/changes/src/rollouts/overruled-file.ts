@@ -10,7 +10,7 @@ import { headIdOf, headRollout, type RolloutLedger, runningRollout } from './led
  * at the platform's last rollout, and compares with that.
  */
 export function watchOverruledFile(server: Server, rollouts: { readonly ledger: RolloutLedger }): void {
-  const { host, served, loader, lifecycle, notes, log } = server
+  const { host, served, loader, lifecycle, fleet, log } = server
   const { start, configuration } = served.configured
   if (!configuration.takesRevisions) return
   const file = server.stateFile('overruled.json')
@@ -46,7 +46,7 @@ export function watchOverruledFile(server: Server, rollouts: { readonly ledger: 
     })
   })
   loader.reloader.follow(({ trigger }) => isOverruled && trigger !== 'apply' && void compareFile(false))
-  notes.add('file_overruled', () => {
+  fleet.problems.watch('file_overruled', () => {
     if (!isOverruled || loader.reloader.applied === undefined) return []
     const message = `${configuration.file} of ${server.id} has changed, but the applied revision overrules it: apply the file, or set "revisions: off"`
     return [{ subject: '', about: THIS_SERVER, message }]

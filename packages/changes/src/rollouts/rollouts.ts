@@ -1,6 +1,5 @@
 import { teamOfService } from '@windrose/config'
 import type { Metric, Server } from '@windrose/core'
-import { noteBody } from '@windrose/core'
 import { findUnreachedAddresses } from '@windrose/fleet'
 import type { Planner } from '../what-if/plan-route.ts'
 import { headRollout, runningRollout } from './ledger.ts'
@@ -30,7 +29,13 @@ export function startRollouts(server: Server, makePlan: Planner): RolloutDriver 
     const { notes, awaitsVantages } = findUnreachedAddresses(server.fleet)
     const owned = notes.map((note) => {
       const team = teamOfService(server.served.current.compiled.configuration, note.subject)
-      return { ...noteBody({ ...note, kind: 'unreached_addresses' }), team: team?.name }
+      return {
+        kind: 'unreached_addresses',
+        service: note.subject,
+        team: team?.name,
+        about: note.about,
+        message: note.message,
+      }
     })
     const unreached = rollouts.findUnreached()
     const listed = body.rollouts.map((rollout) => ({ ...rollout, unreached: unreached.get(rollout.id) }))

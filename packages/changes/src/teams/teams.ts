@@ -38,8 +38,8 @@ export function startTeams(server: Server, rollouts: RolloutDriver, makePlan: Pl
   const report = (): void => fleet.problems.set('team_overruled', findOverruled(served.current.compiled))
   served.followFiles(report)
   report()
-  server.notes.add('team_unprotected', () => noteOverruled(served.current.compiled))
-  server.notes.add('site_removed', () => noteRemovedSites(served.current.compiled.configuration))
+  server.fleet.problems.watch('team_unprotected', () => noteOverruled(served.current.compiled))
+  server.fleet.problems.watch('site_removed', () => noteRemovedSites(served.current.compiled.configuration))
 
   /** Throws an ApiError unless the team exists, and can have a rollout. */
   function admit(team: string): Compiled {

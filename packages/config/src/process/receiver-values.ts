@@ -3,7 +3,7 @@ import { X509Certificate } from 'node:crypto'
 /** What a file of a receiver holds. A problem never quotes the text, which may be a secret. */
 export type ReceiverValue = { readonly value: string } | { readonly problem: string }
 
-/** Reads the URL that notices are posted to. */
+/** Reads the URL that notifications are posted to. */
 export function readReceiverUrl(text: string): ReceiverValue {
   const url = URL.parse(text.trim())
   if (url !== null && /^https?:$/.test(url.protocol)) return { value: url.href }

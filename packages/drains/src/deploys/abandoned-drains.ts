@@ -6,7 +6,7 @@ import { formatOverrideTarget, isGlob } from '@windrose/text'
 import type { Renewals } from './renewals.ts'
 
 /** Reports the drains that deploys have left in force, as the note and ticket `deploy_abandoned` (T11). */
-export function reportAbandoned({ fleet, notes, metrics }: Server, renewals: Renewals): void {
+export function reportAbandoned({ fleet, metrics }: Server, renewals: Renewals): void {
   function noteOf(drain: Override): readonly FoundNote[] {
     const { id, target, author, reason, createdAt, deploy } = drain
     if (deploy === undefined || renewals.silentMs(drain) !== undefined) return []
@@ -19,7 +19,7 @@ export function reportAbandoned({ fleet, notes, metrics }: Server, renewals: Ren
     return [{ subject: id, about: aboutOf(drain), message }]
   }
   const list = (): readonly FoundNote[] => fleet.overrides.inForce.flatMap(noteOf)
-  notes.add('deploy_abandoned', list)
+  fleet.problems.watch('deploy_abandoned', list)
   metrics.add(DEPLOY_METRICS, list)
 }
 

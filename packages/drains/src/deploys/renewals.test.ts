@@ -19,7 +19,8 @@ const begin = async (as = 'ci', target = 'shop/fra') =>
   (await post(as, '/deploys', { target, reason: 'v2' })).override.id
 const takeOver = async (id, as = 'ci') =>
   (await post(as, `/deploys/${id}/take-over`)).cleared.map((override) => override.id)
-const tickets = ({ notes } = teams.server) => notes.tickets.filter(({ kind }) => kind === 'deploy_abandoned')
+const tickets = ({ fleet } = teams.server) =>
+  fleet.problems.listNotes('sent').filter(({ kind }) => kind === 'deploy_abandoned')
 
 async function renewed(as = 'ci', target = undefined, body = {}) {
   const id = await begin(as, target)

@@ -19,7 +19,7 @@ let notices = []
 async function open(config = BASE) {
   clock = new TestClock()
   notices = []
-  const host = { sendNotice: async (_, notice) => void notices.push(notice) }
+  const host = { sendNotification: async (_, notice) => void notices.push(notice) }
   server = await openFixture(config, { clock, host })
   api = await openApi(server)
   for (const address of [FRA, IAD]) await server.report(address, Verdict.up)
@@ -63,7 +63,9 @@ test('a forced-up endpoint that dies is a note at once, and then an error and a 
   expect(notices).toMatchObject([
     {
       severity: 'page',
-      text: `New: clients of web get addresses that fail their probes: web/fra/${FRA} (forced up by alice).`,
+      text: expect.stringContaining(
+        `New: clients of web get addresses that fail their probes: web/fra/${FRA} (forced up by alice). Changed `,
+      ),
       harms: [{ kind: 'no_address', service: 'web', clients: 'web', isNew: true }],
     },
   ])
@@ -235,7 +237,7 @@ test('the page about an idle standby does not say that users may get errors', as
   await open()
   await server.report(IAD, Verdict.down)
   await pass(10)
-  expect(notices[0].text).toMatch(/^iad is down: no users were sent there\. New: /)
+  expect(notices[0].text).toMatch(/^New: site iad is down .* It had no users\./)
 })
 
 test('a thousand services that lose their last address within a minute make at most five messages', async () => {

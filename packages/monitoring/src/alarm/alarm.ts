@@ -18,7 +18,7 @@ import { startShares } from './share/start-shares.ts'
 /**
  * Asks whether the addresses that this server hands out pass their probes (A5), and which share of the requests fails (A9). Whatever
  * misleads the answers must not mislead this feature, so it uses no verdict and no incident: see
- * docs/decisions/the-alarm-watches-the-answers.md. Read `read-answers.ts` and `share/shares.ts` first. The feature `notices` sends the
+ * docs/decisions/the-alarm-watches-the-answers.md. Read `read-answers.ts` and `share/shares.ts` first. The feature `notifications` sends the
  * alarms to people.
  */
 export function startAlarm(
@@ -57,11 +57,11 @@ export function startAlarm(
   host.clock.every(SAVE_MS, save)
   lifecycle.onStop(save)
   followNames(server, clients)
-  server.notes.add('failing_addresses', () => {
+  server.fleet.problems.watch('failing_addresses', () => {
     void readings.refresh()
     return listFailingAddressNotes(readings)
   })
-  server.notes.add('unreached_addresses', () => findUnreachedAddresses(fleet).notes)
+  server.fleet.problems.watch('unreached_addresses', () => findUnreachedAddresses(fleet).notes)
   server.metrics.add(ALARM_METRICS, readings)
   return { alarms, shares: shares.steps }
 }

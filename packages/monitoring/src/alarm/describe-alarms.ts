@@ -1,26 +1,35 @@
-import type { FoundNote, FoundProblem } from '@windrose/fleet'
+import type { FoundNote, FoundProblem, Impact, Problem } from '@windrose/fleet'
 import { UNCONFIRMED } from '@windrose/messages'
 import type { rankOverrides } from '@windrose/overrides'
 import { maxOf } from '@windrose/system'
 import { formatFirst } from '@windrose/text'
+import { problemKey } from '../problems/problem-keys.ts'
 import { clientsKey, type FailingGroup } from './failing-clients.ts'
 import type { ClientGroup, GroupReading, ServiceReading } from './read-answers.ts'
 import type { AnswerReadings } from './readings.ts'
 
-/** An alarm about clients whose answers (A5) or requests (A9) fail now, or for whom it has not ended yet. */
-export interface Alarm extends Pick<GroupReading, 'family' | 'area'> {
-  readonly kind: 'answers_failing' | 'requests_failing'
-  readonly service: string
-  /** `web over IPv6 in country:DE` */
-  readonly clients: string
-  readonly message: string
-  /** Only for A9: the pools at which most requests fail, as `service/site`. */
-  readonly pools?: readonly string[]
+/** The problem of clients whose answers (A5) or requests (A9) fail. It is dormant before it fires, and when the latest probes have passed. */
+export interface Alarm extends Problem {
+  readonly impact: Impact
   readonly failedShare?: number
   /** Whether they have failed for long enough, and no exception applies. */
   readonly isFiring: boolean
-  /** Whether they still fail by the latest probes. */
-  readonly isFailing: boolean
+}
+
+/** The fields that tell which clients an alarm is about. */
+export function aboutClients(
+  kind: 'answers_failing' | 'requests_failing',
+  service: string,
+  clients: string,
+  group: Pick<ClientGroup, 'family' | 'area'>,
+): Pick<Alarm, 'kind' | 'subject' | 'about' | 'impact'> {
+  const family = `${group.family} ${group.area ?? ''}`
+  // The clients of a service reach a high failed share one after the other, by chance. They share a key, so that a receiver is paged once.
+  const impact =
+    kind === 'answers_failing'
+      ? ({ kind: 'no_address', key: problemKey(service, 'no_address', family) } as const)
+      : ({ kind: 'partial', key: problemKey(service, 'partial', 'requests') } as const)
+  return { kind, subject: '', about: { services: [service] }, impact: { ...impact, service, clients, family } }
 }
 
 /** The alarms for the failing groups of one service. */
@@ -32,19 +41,19 @@ export function describeGroups(
   const failing = formatFailing(reading, overrideOf)
   const hurt = new Set(groups.map(({ group }) => clientsKey(group)))
   const served = reading.groups.filter((candidate) => !hurt.has(clientsKey(candidate)))
-  return groups.map(({ service, group, timer, wasServed }): Alarm => {
-    const { family, area, state, pinnedTo } = group
+  return groups.flatMap(({ service, group, timer, wasServed }): Alarm[] => {
     const clients = nameClients(service, group, served)
-    return {
-      kind: 'answers_failing',
-      service,
-      family,
-      area,
-      clients,
-      message: `${pinnedTo === undefined ? '' : 'some '}clients of ${clients} ${describeAnswers(state, failing, reading)}`,
-      isFiring: timer.isFiring && wasServed,
-      isFailing: timer.state === 'failing',
+    const isFiring = timer.isFiring && wasServed
+    const message = `${group.pinnedTo === undefined ? '' : 'some '}clients of ${clients} ${describeAnswers(group.state, failing, reading)}`
+    const alarm = {
+      ...aboutClients('answers_failing', service, clients, group),
+      message,
+      isFiring,
+      isDormant: !isFiring || timer.state !== 'failing',
     }
+    // The end of a page about all clients would say that those behind a fence are served too.
+    const whole = aboutClients('answers_failing', service, clients, { ...group, area: undefined })
+    return group.area === undefined ? [alarm] : [alarm, { ...whole, message, isFiring: false, isDormant: true }]
   })
 }
 
@@ -94,7 +103,7 @@ const NAMED = 3
 /** One problem for each service with an alarm that fires. */
 export function listAlarmProblems(alarms: readonly Alarm[]): readonly FoundProblem[] {
   const firing = alarms.filter(({ isFiring }) => isFiring)
-  return [...Map.groupBy(firing, ({ service }) => service)].map(([subject, own]) => {
+  return [...Map.groupBy(firing, ({ impact }) => impact.service)].map(([subject, own]) => {
     const failedShare = maxOf(own.map((alarm) => alarm.failedShare ?? 0))
     return {
       level: 'error',

@@ -25,8 +25,8 @@ async function openTwo(second = WITH_FILE) {
   return async (...lists) => {
     for (const [i, list] of lists.entries()) servers[i].tokens.set(list)
     await shared.clock.advance(15_000)
-    return servers.map(({ notes }) =>
-      notes.tickets.flatMap(({ kind, message }) => (kind === 'tokens_differ' ? message : [])),
+    return servers.map(({ fleet }) =>
+      fleet.problems.listNotes('sent').flatMap(({ kind, message }) => (kind === 'tokens_differ' ? message : [])),
     )
   }
 }

@@ -34,7 +34,7 @@ export function watchTokens(server: Server): void {
 
   tokens.follow(publish)
   served.followFiles(publish)
-  server.notes.add('tokens_differ', () => {
+  server.fleet.problems.watch('tokens_differ', () => {
     const others = fleet.peers.filter(({ kind, isAlive }) => kind === 'server' && isAlive)
     const all = [
       [server.id, own] as const,

@@ -36,7 +36,7 @@ afterAll(() => {
 
 async function notesSoon(server) {
   await fleet.clock.advance(3 * SCAN_MS)
-  return server.notes.tickets.filter(({ kind }) => kind === 'credential_expires')
+  return server.fleet.problems.listNotes('sent').filter(({ kind }) => kind === 'credential_expires')
 }
 
 function token(life, left) {

@@ -42,7 +42,7 @@ export function startCredentials(server: Server): ReadEnds {
     return found
   }
 
-  server.notes.add('credential_expires', () => notes)
+  server.fleet.problems.watch('credential_expires', () => notes)
   server.metrics.add(END_METRICS, { ends })
   lifecycle.onRunning(() => void scan())
   host.clock.every(SCAN_MS, () => void scan())

@@ -90,7 +90,7 @@ function state() {
   const { entryKeys = [] } = server.served.current.compiled.keys?.signers[0] ?? {}
   const signs = (key) =>
     entryKeys.some(({ handle, withdrawnAt }) => handle.equals(key.privateKey) && withdrawnAt === undefined)
-  const pages = server.fleet.problems.all.some(({ kind, isSymptom }) => kind === 'zone_unresolvable' && !isSymptom)
+  const pages = server.fleet.problems.all.some(({ kind, isDormant }) => kind === 'zone_unresolvable' && !isDormant)
   const holds = /still signed with its former key/.test(server.loader.loadStatus.lastFailure?.message)
   return [signs(OLD) && 'old', signs(NEW) && 'new', pages && 'pages', holds && 'holds'].filter(Boolean).join(' ')
 }

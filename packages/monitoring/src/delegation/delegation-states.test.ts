@@ -87,18 +87,18 @@ test.each([
   ['check_delegation', '++ --'],
 ])('with %s, the problem of the delegation stays beside the page, as a symptom', async (key, phases) => {
   expect(await play(phases, key)).toBe('01')
-  expect(ofKind('delegation')).toMatchObject([{ level: 'error', isSymptom: true }])
+  expect(ofKind('delegation')).toMatchObject([{ level: 'error', isDormant: true }])
 })
 
 test('a fleet that is not delegated yet sends no ticket, and notices its delegation within a minute', async () => {
   await play('--', 'check_delegation')
-  expect(ofKind('delegation')).toMatchObject([{ message: expect.stringContaining('not delegated'), isSymptom: true }])
+  expect(ofKind('delegation')).toMatchObject([{ message: expect.stringContaining('not delegated'), isDormant: true }])
   parents = '++'
   await clock.advance(60_000)
   // The parent has no glue, which is worth a ticket now.
   expect(ofKind('delegation')[0]).toMatchObject({
     message: expect.not.stringContaining('not delegated'),
-    isSymptom: false,
+    isDormant: false,
   })
 })
 
@@ -110,11 +110,11 @@ test.each([
   await server.lifecycle.stop()
   parents = later
   const next = startAgain({ ...server, host: { ...server.host, clock } })
-  expect(ofKind('zone_unresolvable', next).filter(({ isSymptom }) => !isSymptom)).toEqual([])
+  expect(ofKind('zone_unresolvable', next).filter(({ isDormant }) => !isDormant)).toEqual([])
   await clock.advance(3000)
   const found = ofKind('zone_unresolvable', next)
   await next.lifecycle.stop()
-  expect(found).toMatchObject([{ about: { zones: ['gslb.example.com.'] }, isSymptom: false }])
+  expect(found).toMatchObject([{ about: { zones: ['gslb.example.com.'] }, isDormant: false }])
 })
 
 test.each([

@@ -58,8 +58,8 @@ export class DelegationStates {
       if (standing !== 'gone' && standing !== 'broken') return []
       const what = refused.includes(apex) ? REFUSED : `does not resolve: ${REASONS[standing]}`
       const message = `zone ${apex.slice(0, -1)} ${what}`
-      const isSymptom = this.#isRecalled && !this.#brokenAtStart.has(apex)
-      return [{ level: 'error', subject: apex, about: { zones: [apex] }, message, isSymptom }]
+      const isDormant = this.#isRecalled && !this.#brokenAtStart.has(apex)
+      return [{ level: 'error', subject: apex, about: { zones: [apex] }, message, isDormant }]
     })
   }
 }

@@ -68,16 +68,12 @@ export function startDelegation(server: Server): void {
       if (cancel !== own) return
       known = findings
       reportStandings(seen, seenDs)
-      const pages = fleet.problems.all.filter(
-        ({ kind }) => kind === 'zone_unresolvable' || kind === 'name_servers_unreachable',
-      )
-      const paged = new Set(pages.flatMap(({ about }) => about.zones ?? []))
       const problems = [...[...findings.values()].flat(), ...failures]
       // A new fleet answers before its parent delegates to it. That is worth no ticket, and its end should show soon.
       const isNew = seen.size > 0 && !zonesOf(server).some(([apex]) => standings.wasDelegated(apex))
       fleet.problems.set(
         'delegation',
-        problems.map((problem) => ({ ...problem, isSymptom: paged.has(problem.about.zones![0]!) || isNew })),
+        problems.map((problem) => ({ ...problem, isDormant: isNew })),
       )
       // A ticket must not come from an old result. It is sent soon after its problem begins, or after the page that hides it ends.
       const isTicketAhead = fleet.problems.all.some(

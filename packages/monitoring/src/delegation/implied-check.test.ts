@@ -62,8 +62,8 @@ async function restart(): Promise<void> {
 /** The problems after one more check, without those that a page stands for. */
 async function nextProblems(): Promise<string[]> {
   await clock.advance(ROUND_MS)
-  return (later ?? server).fleet.problems.all.flatMap(({ kind, message, isSymptom }) =>
-    kind === 'zone_unresolvable' ? kind : kind === 'delegation' && !isSymptom ? message : [],
+  return (later ?? server).fleet.problems.all.flatMap(({ kind, message, isDormant }) =>
+    kind === 'zone_unresolvable' ? kind : kind === 'delegation' && !isDormant ? message : [],
   )
 }
 

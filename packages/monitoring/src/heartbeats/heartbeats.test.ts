@@ -1,4 +1,4 @@
-import { NoticeRefused } from '@windrose/core'
+import { NotificationRefused } from '@windrose/core'
 import { NO_ANSWER, ProbingFleet } from '@windrose/server/testing/probing-fleet'
 import { CONFIG, type ServerFixture } from '@windrose/server/testing/server'
 
@@ -18,7 +18,7 @@ afterEach(() => fleet.close())
 
 async function start(receivers = RECEIVERS, config = CONFIG): Promise<void> {
   const checkReceiver = async ({ command }) => (broken.includes(command) ? 'no such program' : undefined)
-  const host = { sendHeartbeat, checkReceiver, sendNotice: async () => undefined }
+  const host = { sendHeartbeat, checkReceiver, sendNotification: async () => undefined }
   server = await fleet.start(
     'ns1',
     `${config}health: { control: ["127.0.0.1:1"] }\nnotify: [${HEARTBEAT}, ${receivers}]`,
@@ -89,7 +89,7 @@ test('a server without receivers sends no heartbeat until it is reloaded with on
 
 test('the second refused call in a row is a problem without the secret, until a call gets through', async () => {
   await start()
-  sendHeartbeat.mockRejectedValue(new NoticeRefused('status 404', 'no such secret'))
+  sendHeartbeat.mockRejectedValue(new NotificationRefused('status 404', 'no such secret'))
   expect([await callsIn(69), problems()]).toEqual([1, []])
   expect([await callsIn(30), problems()]).toEqual([
     1,

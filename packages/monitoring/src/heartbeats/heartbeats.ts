@@ -1,7 +1,7 @@
 import type { NotifyTarget, ReceiverUrl } from '@windrose/config'
-import { NoticeRefused, type Server } from '@windrose/core'
+import { NotificationRefused, type Server } from '@windrose/core'
 import { type FoundProblem, lacksContact, THIS_SERVER } from '@windrose/fleet'
-import { formatReceiverUrl, hasScope } from '../notices/receivers/receivers.ts'
+import { formatReceiverUrl, hasScope } from '../notifications/receivers/receivers.ts'
 
 interface Paging {
   /** When the notifier last completed a poll, in milliseconds of LivedClock. */
@@ -25,7 +25,7 @@ export function startHeartbeats(server: Server, notifier: Paging): void {
       return []
     } catch (error) {
       // The path of the URL is a secret, and the reply may quote it.
-      const reason = error instanceof NoticeRefused ? error.summary : (error as Error).message
+      const reason = error instanceof NotificationRefused ? error.summary : (error as Error).message
       return [`${formatReceiverUrl(target)}: ${reason}`]
     }
   }

@@ -2,7 +2,7 @@ import { connectedClientsIn, statusHeadline } from '@windrose/messages'
 import { openApi } from '@windrose/server/testing/control-api'
 import { ProbingFleet } from '@windrose/server/testing/probing-fleet'
 import { CONFIG } from '@windrose/server/testing/server'
-import { receiverFormatOf } from '../notices/formats/formats.ts'
+import { receiverFormatOf } from '../notifications/formats/formats.ts'
 
 const FRA = ['192.0.2.1', '2001:db8::1']
 const IAD = ['192.0.2.2']
@@ -11,6 +11,7 @@ const REFUSED = { outcome: 'failure', reason: 'connection refused', kind: 'close
 const SILENT = { outcome: 'failure', reason: 'no connection within 2000 ms', kind: 'silent' }
 const WARNING =
   'fra still responds with errors, so connected clients stay there unless its proxy relays them: see docs/connected-clients.md.'
+const IN_PAGE = 'Connected clients stay there, and get errors.'
 let fleet
 let server
 let api
@@ -19,7 +20,7 @@ let notices
 beforeEach(async () => {
   fleet = new ProbingFleet()
   notices = []
-  const host = { sendNotice: async (_, notice) => void notices.push(notice) }
+  const host = { sendNotification: async (_, notice) => void notices.push(notice) }
   server = await fleet.start('ns1', `${CONFIG}notify: [{ url: "http://127.0.0.1:1" }]\n`, host)
   api = await openApi(server)
   for (const name of ['iad', 'sin']) fleet.startAgent(name)
@@ -49,11 +50,10 @@ const page = () => notices.find(({ kind }) => kind === 'site_down')
 test('the status and the page in every format say that connected clients stay at a site that responds with errors', async () => {
   await fail(FRA, BAD_GATEWAY)
   expect(connectedClientsIn(await status())).toBe(WARNING)
-  const print = (format) =>
-    receiverFormatOf({ format }).compose(page(), { target: {}, attempts: [], tickets: [], ourTime: 0 })
+  const print = (format) => receiverFormatOf({ format }).compose(page(), { target: {}, tickets: [], ourTime: 0 })
   for (const format of ['json', 'slack', 'teams', 'alertmanager'])
-    expect(JSON.stringify(print(format))).toContain(WARNING)
-  expect(print('pagerduty')[0].payload.summary).toContain(WARNING)
+    expect(JSON.stringify(print(format))).toContain(IN_PAGE)
+  expect(print('pagerduty')[0].payload.summary).toContain(IN_PAGE)
 })
 
 test.each([
@@ -62,7 +62,7 @@ test.each([
 ])('neither the status nor the page speaks of connected clients at a site that %s', async (_, result) => {
   await fail(FRA, result)
   expect((await status()).incidents).toMatchObject([{ site: 'fra', reason: result.reason }])
-  expect(page().text).not.toContain('connected clients')
+  expect(page().text).not.toContain(IN_PAGE)
   expect(connectedClientsIn(await status())).toBeUndefined()
 })
 
@@ -79,13 +79,13 @@ test('the warning ends when the site recovers, and the resolution does not have 
   await fail([], {})
   await pass(120)
   expect(notices.at(-1).status).toBe('up')
-  expect(notices.at(-1).text).not.toContain('connected clients')
+  expect(notices.at(-1).text).not.toContain(IN_PAGE)
   expect(connectedClientsIn(await status())).toBeUndefined()
 })
 
 test('a standby that no client got has no warning about connected clients', async () => {
   await fail(IAD, BAD_GATEWAY)
-  expect(page().text).not.toContain('connected clients')
+  expect(page().text).not.toContain(IN_PAGE)
   expect(connectedClientsIn(await status())).toBeUndefined()
 })
 

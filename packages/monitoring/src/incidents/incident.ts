@@ -81,7 +81,7 @@ export interface FullSite {
   readonly until: number | undefined
 }
 
-/** An incident as notices and the log show it. The control API adds its course: see `toIncidentBodyWithCourse`. */
+/** An incident as notifications and the log show it. The control API adds its course: see `toIncidentBodyWithCourse`. */
 export function toIncidentBody(whole: Incident): IncidentBody {
   const { worseAt: _worse, resumedAt: _resumed, watchingSince: _since, awaitsReason: _awaits, ...incident } = whole
   return {
@@ -134,7 +134,7 @@ function toHurtServiceBody(hurt: HurtService): IncidentBody['services'][number] 
 }
 
 /**
- * The id of an incident, such as `fra-20260309T120000Z`. It has the site or topic, and the time `at` of the beginning, which is in epoch
+ * The id of an incident, such as `fra-20260309T120000Z`. It has the site or group, and the time `at` of the beginning, which is in epoch
  * milliseconds.
  */
 export function incidentId(name: string, at: number): string {

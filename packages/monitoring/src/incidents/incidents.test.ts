@@ -129,7 +129,7 @@ test('where clients go is not known at first in any incident, so its message wai
     poll.mockClear()
     await server.report('192.0.2.1', Verdict.down)
     while (incidents.open[0]?.services[0]?.moved === undefined) await setImmediate()
-    const seen = poll.mock.calls.flatMap(([all]) => (all.length === count ? [all[0]!.services[0]!.moved] : []))
+    const seen = poll.mock.calls.flatMap(([, all]) => (all.length === count ? [all[0]!.services[0]!.moved] : []))
     expect([seen[0], seen.at(-1)]).toEqual([undefined, [{ to: 'iad', share: 1 }]])
   }
 })

@@ -8,9 +8,9 @@ import { RecordExchange } from './records/record-exchange.ts'
 import { type AliasLister, addReportRoutes, type CostReader, listAliases } from './reports/report-routes.ts'
 
 /**
- * Notices outages of sites, and reports on them. `step-incidents.ts` decides when an incident begins and ends, from what
+ * Finds outages of sites, and reports on them. `step-incidents.ts` decides when an incident begins and ends, from what
  * `inputs/` reads in the health table. Each server writes a record of each incident, and `records/` keeps those of all servers.
- * `reports/` joins them. The feature `notices` sends incidents to people, and `availability` sets `costs`.
+ * `reports/` joins them. The feature `notifications` sends incidents to people, and `availability` sets `costs`.
  */
 export function startIncidents(
   server: Server,

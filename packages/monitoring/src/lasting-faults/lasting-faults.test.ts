@@ -32,7 +32,7 @@ zones: { gslb.example.com: { records: gslb.zone, steer: { ${names.map((name) => 
   sent = []
   failing = new Set(['192.0.2.5'])
   fleet.resultOf = (from, { address }) => (failing.has(address) || failing.has(`${from} ${address}`) ? NO_ANSWER : {})
-  server = await fleet.start('ns1', config, { sendNotice: async (_, notice) => void sent.push(notice) })
+  server = await fleet.start('ns1', config, { sendNotification: async (_, notice) => void sent.push(notice) })
   fleet.startAgent('iad')
   stopSin = fleet.startAgent('sin')
   while (!Number.isFinite(server.notifier.polledAt)) await Promise.all([pass(0.05), sleep(2)])
@@ -199,7 +199,7 @@ test(
     await pass(1)
     const { tickets } = next.notes
     await next.lifecycle.stop()
-    expect(tickets).toMatchObject([{ subject: 'web/fra/192.0.2.1 from sin', isSymptom: false }])
+    expect(tickets).toMatchObject([{ subject: 'web/fra/192.0.2.1 from sin', isDormant: false }])
   },
   SLOW_MS,
 )

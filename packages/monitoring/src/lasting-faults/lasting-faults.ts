@@ -4,6 +4,8 @@ import { type FoundNote, lacksContact } from '@windrose/fleet'
 import { TimeSlice } from '@windrose/system'
 import { formatFirst } from '@windrose/text'
 import type { IncidentTracker } from '../incidents/incident-tracker.ts'
+import { problemsOf } from '../problems/incident-problems.ts'
+import { Inhibitor } from '../problems/inhibitions.ts'
 import { BrokenPaths } from './broken-paths.ts'
 import { findDeadEndpoints } from './dead-endpoints.ts'
 import type { EndpointFault } from './endpoint-fault.ts'
@@ -12,7 +14,7 @@ import { UnreliablePaths } from './unreliable-paths.ts'
 
 /**
  * Notes the faults that move no client, and so page nobody: a dead machine in a pool that still serves, an address that only some
- * vantages have lost, and a path that loses packets. If they last, the feature `notices` sends them as tickets.
+ * vantages have lost, and a path that loses packets. If they last, the feature `notifications` sends them as tickets.
  */
 export function startLastingFaults(server: Server, incidents: IncidentTracker): void {
   const { fleet, host, lifecycle } = server
@@ -22,9 +24,9 @@ export function startLastingFaults(server: Server, incidents: IncidentTracker): 
   const reportPaths = addNotes(server, incidents, 'path_broken')
   const unreliablePaths = new UnreliablePaths()
   let lossy: readonly FoundNote[] = []
-  server.notes.add(
+  server.fleet.problems.watch(
     'path_unreliable',
-    () => lossy.filter(({ isSymptom }) => !isSymptom),
+    () => lossy.filter(({ isDormant }) => !isDormant),
     () => lossy,
   )
 
@@ -54,7 +56,7 @@ function addNotes(
 ): (faults: readonly EndpointFault[]) => void {
   let shown: readonly FoundNote[] = []
   let tickets: readonly FoundNote[] = []
-  server.notes.add(
+  server.fleet.problems.watch(
     kind,
     () => shown,
     () => tickets,
@@ -65,9 +67,9 @@ function addNotes(
       subject: fault.name,
       about: { services: [fault.service] },
       message: fault.text,
-      isSymptom: fault.isDormant || isPaged(fault),
+      isDormant: fault.isDormant || isPaged(fault),
     }))
-    const untold = faults.filter((_, i) => !tickets[i]!.isSymptom)
+    const untold = faults.filter((_, i) => !tickets[i]!.isDormant)
     shown = [...Map.groupBy(untold, ({ service }) => service)].map(([service, own]) => {
       const texts = own.map(({ text }) => text)
       return {
@@ -79,17 +81,15 @@ function addNotes(
   }
 }
 
-/** Whether an incident has the pool of a fault, or the alarm has its service. */
+/** Returns the test whether a page speaks of the pool or the service of a fault. Such a fault is not shown. */
 function findPaged({ fleet }: Server, { open }: IncidentTracker): (fault: EndpointFault) => boolean {
-  const alarmed = new Set(
-    fleet.problems.all.flatMap(({ kind, subject }) =>
-      kind === 'answers_failing' || kind === 'requests_failing' ? subject : [],
-    ),
-  )
-  const failed = new Set(
-    open.flatMap(({ site, services }) =>
-      services.flatMap(({ service, now }) => (now === 'over' ? [] : `${service}/${site}`)),
-    ),
-  )
-  return ({ servedBy, site }) => servedBy.some((service) => alarmed.has(service) || failed.has(`${service}/${site}`))
+  const inhibitor = new Inhibitor([...fleet.problems.all, ...open.flatMap(problemsOf)].map((problem) => ({ problem })))
+  return ({ name, text, servedBy, site }) =>
+    inhibitor.inhibits({
+      kind: 'path_broken',
+      subject: name,
+      about: { services: servedBy },
+      labels: { pool: servedBy.map((service) => `${service}/${site}`) },
+      message: text,
+    })
 }

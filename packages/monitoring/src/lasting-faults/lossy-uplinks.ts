@@ -2,7 +2,7 @@ import type { Fleet, FoundNote } from '@windrose/fleet'
 import type { Incident } from '../incidents/incident.ts'
 
 /**
- * Returns one note for each vantage whose prober finds that all its paths to the outside lose packets (C15). It is only a symptom while
+ * Returns one note for each vantage whose prober finds that all its paths to the outside lose packets (C15). It is dormant while
  * the site of that name has one of the `open` incidents.
  */
 export function findLossyUplinks(
@@ -15,6 +15,6 @@ export function findLossyUplinks(
     subject: vantage,
     about: { site: vantage },
     message: `all paths from vantage ${vantage} lose packets, also those to the control servers; its own uplink may be broken, so its timeouts move no clients`,
-    isSymptom: open.some(({ site }) => site === vantage),
+    isDormant: open.some(({ site }) => site === vantage),
   }))
 }

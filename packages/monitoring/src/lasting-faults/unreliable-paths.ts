@@ -43,7 +43,7 @@ export class UnreliablePaths {
         subject,
         about: { site: named[0]!.site },
         message: `the path ${formatEnds(named[0]!, vantages)} is unreliable: probes keep failing or stalling for ${names}; either side may lose packets, so no client moves`,
-        isSymptom: untold.length === 0,
+        isDormant: untold.length === 0,
       }
     })
   }

@@ -120,14 +120,10 @@ export function startNameServers(server: Server, dashboards: Dashboards, traffic
       if (!mayBePath(set)) return [{ ...set, evidence: 'most vantages' }]
       return isStillAsked(set, results) ? [] : [{ ...set, evidence: 'one vantage' }]
     })
-    const paged = new Set(lostSets.flatMap(addressesOf))
     const lostAddresses = queried.filter(({ target }) => reachability.of(target.address) === false)
     fleet.problems.set(
       'name_server_unreachable',
-      lostAddresses.map((lost) => ({
-        ...addressProblem(lost, reachability.hasOneWitness(lost.target.address)),
-        isSymptom: paged.has(lost.target.address),
-      })),
+      lostAddresses.map((lost) => addressProblem(lost, reachability.hasOneWitness(lost.target.address))),
     )
     fleet.problems.set('name_servers_unreachable', lostSets.map(zoneProblem))
   }
@@ -169,10 +165,11 @@ function addressesOf({ hosts }: NameServerSet): readonly string[] {
 function addressProblem({ name, zone, target: { address } }: Queried, hasOneWitness: boolean): FoundProblem {
   const who = hasOneWitness ? 'one vantage gets' : 'most vantages get'
   const message = `name server ${bare(name)} is unreachable at ${address}: ${who} no valid answer for ${bare(zone)}`
-  return { level: 'warn', subject: address, about: { machine: address }, message }
+  return { level: 'warn', subject: address, about: { machine: address }, labels: { address: [address] }, message }
 }
 
-function zoneProblem({ zones, hosts, evidence }: LostSet): FoundProblem {
+function zoneProblem(set: LostSet): FoundProblem {
+  const { zones, hosts, evidence } = set
   const names = hosts.map(({ name }) => bare(name))
   const ofZones = formatList(zones.map(bare), 3)
   const ofHosts = formatList(names, 5)
@@ -181,7 +178,7 @@ function zoneProblem({ zones, hosts, evidence }: LostSet): FoundProblem {
     'one vantage': `no name server of ${ofZones} is known to be reachable: this server sees no queries arrive at ${ofHosts}, and one vantage for each gets no valid answer. The fault may be in the path from that vantage`,
     'no queries': `no name server of ${ofZones} is known to be reachable: this server gets no more queries, and no answer from the others. It hears no other vantage, so the fault may be its own`,
   }[evidence]
-  return { level: 'error', subject: zones[0]!, about: { zones }, message }
+  return { level: 'error', subject: zones[0]!, about: { zones }, labels: { address: addressesOf(set) }, message }
 }
 
 function bare(name: string): string {

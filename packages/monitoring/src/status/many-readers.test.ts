@@ -1,6 +1,5 @@
 import { setImmediate } from 'node:timers/promises'
 import { LossPredictor } from '@windrose/guarantees'
-import { statusHeadline } from '@windrose/messages'
 import { openApi } from '@windrose/server/testing/control-api'
 import { CONFIG, openFixture, type ServerFixture } from '@windrose/server/testing/server'
 import { Verdict } from '@windrose/steering'
@@ -52,14 +51,6 @@ test('once the last store is gone, the status no longer predicts its loss, or th
   expect(predicted()).toEqual(expect.arrayContaining(['all stores', 'this server']))
   memory.isLost = true
   expect(predicted()).toEqual(['fra', 'iad', 'sin'])
-})
-
-test('the headline of a notification predicts no losses', () => {
-  const predict = jest.spyOn(LossPredictor.prototype, 'predict')
-  statusHeadline(server.status.summary(''))
-  expect(predict).not.toHaveBeenCalled()
-  missingWithoutFra()
-  expect(predict).toHaveBeenCalled()
 })
 
 test('the status follows a verdict at once', async () => {

@@ -24,7 +24,7 @@ async function open({ check = '', edit = (text) => text, first = A } = {}) {
   const config = CONFIG.replace(`[${A}, "2001:db8::1"]`, `[${A}, ${B}, ${C}]`)
     .replace('type: tcp', 'type: http')
     .replace('timeout: 2s', `timeout: 2s, passive_when: { status: [429] }${check}`)
-  const host = { sendNotice: async (_, notice) => void notices.push(notice) }
+  const host = { sendNotification: async (_, notice) => void notices.push(notice) }
   server = await fleet.start('ns1', edit(`${config}notify: [{ url: "http://127.0.0.1:1" }]\n`), host)
   api = await openApi(server)
   for (const name of ['iad', 'sin']) fleet.startAgent(name)

@@ -43,23 +43,19 @@ export function startStatus(
   const { routes, served } = server
   const dashboards = shareDashboardUrl(server)
   const summary = (control: string, team?: string): StatusSummary => {
-    const whole = Object.assign(buildSummary(server, incidents.open, dashboards, control), drains.spread())
+    const whole = { ...buildSummary(server, incidents.open, dashboards, control), ...drains.spread() }
     const shown = team === undefined ? whole : limitToTeam(server, whole, incidents.open, team)
     const isChosen = chooseServices(served.current.compiled.configuration, team)
     const errorSites = findErrorSites(server.fleet, incidents.open, isChosen)
     const sites = shown.sites.map((site) =>
       errorSites.has(site.name) ? { ...site, respondsWithErrors: true as const } : site,
     )
-    // A copy would compute `losses`, which the headline of a notification does not need.
-    return Object.assign(shown, { sites })
+    return drains.addObstacles(incidents.open, { ...shown, sites })
   }
-  // The headline of a notification does not need these either.
-  const forReaders = (control: string, team?: string): StatusSummary =>
-    drains.addObstacles(incidents.open, summary(control, team))
   const movedClients = new ViewMoves(server.host.clock)
   addServiceRoutes(server)
   addSetupRoute(server, dashboards, readEnds)
-  addEventsRoute(server, incidents, forReaders)
+  addEventsRoute(server, incidents, summary)
 
   routes.add('GET /api/v1/status', async ({ endpoints, service, verdict, team }, { request, reply }) => {
     const all = await movedClients.list(server.fleet.endpointIndex)
@@ -71,7 +67,7 @@ export function startStatus(
     const views = all && { ...all, moved: all.moved.filter((move) => isChosen(move.service)) }
     reply.type('application/json; charset=utf-8')
     const control = formatControl(request.socket)
-    const head = (): StatusSummary => ({ ...forReaders(control, team), views })
+    const head = (): StatusSummary => ({ ...summary(control, team), views })
     return Readable.from(streamStatus(server, head, { service, isChosen, verdict, limit: LIMITS[endpoints] }))
   })
   return { summary, dashboards }

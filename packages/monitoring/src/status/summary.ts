@@ -3,7 +3,7 @@ import { formatListenAddress, type ThreadStatus } from '@windrose/answering'
 import type { SiteBody, StatusBody } from '@windrose/api'
 import type { Configuration } from '@windrose/config'
 import type { Server } from '@windrose/core'
-import { countEndpointStates, formatTime, noteBody, publicProblem, tokenFile, toOverrideBody } from '@windrose/core'
+import { countEndpointStates, formatTime, publicProblem, tokenFile, toOverrideBody } from '@windrose/core'
 import type { SiteUse } from '@windrose/fleet'
 import { formatPrefix } from '@windrose/ip'
 import { Counter } from '@windrose/nameserver'
@@ -45,14 +45,16 @@ export function buildSummary(
     waitingFor: readiness.waitingFor(),
     ...(configuration.teams?.[0] && { teams: configuration.teams.map(({ name }) => name) }),
     causes: findCauses({ ...facts, problems }),
-    problems: problems.map(({ notVoting: _, isSymptom: __, ...problem }) => ({ ...problem, team: problem.about.team })),
-    notes: server.notes.all.map(noteBody),
+    problems: problems.map(({ notVoting: _, isDormant: __, labels: ___, ...problem }) => ({
+      ...problem,
+      team: problem.about.team,
+    })),
+    notes: fleet.problems
+      .listNotes('shown')
+      .map(({ kind, about, message }) => ({ kind, service: about.services?.[0], team: about.team, about, message })),
     ...facts,
     ...(unheardServers.length > 0 && { unheardServers }),
-    // This is the most expensive part, and the headline of a notification does not read it.
-    get losses() {
-      return lossBodies(server)
-    },
+    losses: lossBodies(server),
     stores: storeBodies(server),
     basis: fleet.votes.basis,
     overrides: fleet.overrides.inForce.map(toOverrideBody),

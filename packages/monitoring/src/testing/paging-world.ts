@@ -1,9 +1,11 @@
 import type { NotifyTarget } from '@windrose/config'
 import type { Incident } from '../incidents/incident.ts'
-import type { Notice } from '../notices/compose-notice.ts'
-import { Notifier } from '../notices/notifier.ts'
-import { Receivers } from '../notices/receivers/receivers.ts'
-import type { SentNotices } from '../notices/sent-notices.ts'
+import type { Notification } from '../notifications/formats/format.ts'
+import type { LogEntries } from '../notifications/log-entries.ts'
+import { Notifier } from '../notifications/notifier.ts'
+import { Receivers } from '../notifications/receivers/receivers.ts'
+import { Failbacks } from '../problems/failbacks.ts'
+import { problemsOf } from '../problems/incident-problems.ts'
 
 export const HOOK: NotifyTarget = { kind: 'url', url: 'https://hooks.example.com/secret', format: 'json' }
 export const ALERTMANAGER: NotifyTarget = { ...HOOK, format: 'alertmanager', labels: { team: 'dns' } }
@@ -14,15 +16,36 @@ export function failed(service, at, isDown = true) {
   return { service, moved: [], outages: [{ seenAt: at, began: { latest: at }, reason: 'timeout', isDown }] }
 }
 
+/** A problem of one service, as the alarm and other detectors give it. */
+export function problemOf(kind, service, more = {}) {
+  const isAlarm = kind.endsWith('s_failing')
+  const impact = {
+    kind: kind === 'answers_failing' ? 'no_address' : 'partial',
+    service,
+    clients: service,
+    key: service,
+    family: 'ipv4 ',
+  }
+  const subject = isAlarm ? '' : service
+  return {
+    kind,
+    subject,
+    about: { services: [service] },
+    message: `${service} fails`,
+    ...(isAlarm && { impact }),
+    ...more,
+  }
+}
+
 /** Servers that share what they have sent, and a receiver that may be unreachable. */
 export class World {
-  /** By topic. Servers in `ownFindings` have others. */
-  findings = new Map()
-  readonly ownFindings = new Map()
+  /** Those that no incident has. */
+  problems = []
   isInMinority = false
+  isOnlyServer = false
   /** Whether a server can tell that an alert is over whose end it has not seen. */
   knowsEnd = false
-  /** The receiver gets the notices, but its responses are lost. */
+  /** The receiver gets the notifications, but its responses are lost. */
   losesResponses = false
   /** By server: how long the receiver takes to respond, in seconds. */
   delays = {}
@@ -31,8 +54,9 @@ export class World {
   readonly #waiting: { until: number; respond: () => void }[] = []
   /** The servers do not hear each other. */
   isSplit = false
-  /** The headline about a team. */
-  teamHeadline = {}
+  /** The last change of any service. */
+  change
+  control = {}
   /** The monotonic clock, and the time of the receiver. */
   time = 1_000_000_000
   /** How far the clocks of the servers are ahead. */
@@ -41,11 +65,9 @@ export class World {
   otherTargets: readonly NotifyTarget[] = []
   teams: readonly { name: string; services: readonly string[] }[] | undefined
   phase = 'connected'
-  grounds = { kind: 'agreed', seenFrom: [] }
-  groundsByKind = {}
+  /** The kinds of problem that the servers doubt. */
+  doubted: readonly string[] = []
   overrides = []
-  /** The pools that fail a share of their probes. */
-  suspects: readonly string[] = []
   failure = new Error('no route')
   incidents: readonly Incident[] = []
   /** The incidents of servers that see something else. */
@@ -53,14 +75,14 @@ export class World {
   /** The incidents in the archive. */
   recorded: readonly Incident[] = []
   readonly received: string[] = []
-  readonly notices: Notice[] = []
+  readonly notifications: Notification[] = []
   readonly posted: { labels: object; startsAt?: string; endsAt?: string; from: string; at: number }[] = []
   readonly pages = []
   readonly lines: string[] = []
   /** Names of the servers that can reach the receiver. */
   readonly online = new Set(['ns1', 'ns2', 'ns3'])
   readonly alive = ['ns1', 'ns2', 'ns3']
-  readonly sent = new Map<string, SentNotices>()
+  readonly sent = new Map<string, LogEntries>()
   /** By server: the keys that fire there, and all that it has published about them. */
   readonly firing = new Map()
   readonly firingParts = new Map()
@@ -71,15 +93,16 @@ export class World {
   readonly #heardAt = new Map(this.alive.map((name) => [name, this.time]))
   /** By server: when its checks will have caught up with its start. */
   readonly settledAt = new Map()
+  readonly #failbacks = new Map()
   readonly notifiers = new Map(this.alive.map((name) => [name, this.start(name)]))
 
   start(name: string): Notifier {
     const line = (_: object, message: string) => void this.lines.push(message)
-    const control = { url: '', listen: [{ address: '127.0.0.1', family: 4, port: 8053 }] }
+    const control = { listen: [{ address: '127.0.0.1', family: 4, port: 8053 }] }
     const configuration = () => ({
       notify: [this.target, ...this.otherTargets],
       health: { namespace: 'prod' },
-      control,
+      control: { ...control, ...this.control },
       sites: [],
       templates: [],
       teams: this.teams,
@@ -103,9 +126,7 @@ export class World {
       },
       of: (key) => read(this.firingParts.get(key)),
     })
-    const poll = (incidents) =>
-      new Map(incidents.map((incident) => [incident.site, { kind: 'site_down', subject: incident.site, incident }]))
-    const contact = () => ({ phase: this.phase, lastCut: { to: 0 } })
+    const contact = () => ({ phase: this.phase, awaitsPeers: this.phase === 'starting', lastCut: { to: 0 } })
     const senderNow = () => {
       const rank = this.isSplit ? 0 : this.alive.indexOf(name)
       return {
@@ -113,6 +134,7 @@ export class World {
         contact: contact(),
         vantage: name,
         rank,
+        isOnlyServer: this.isOnlyServer,
         recoveryMs: this.settledAt.get(name) ?? 0,
         isInMinority: this.isInMinority,
       }
@@ -125,7 +147,7 @@ export class World {
         ageMs: key === name || this.isSplit ? HOUR : this.time - at,
         body: {},
       }))
-    const sendNotice = async (_, body) => {
+    const sendNotification = async (_, body) => {
       if (!this.online.has(name)) throw this.failure
       if (Array.isArray(body)) {
         this.posted.push({ ...body[0], from: name, at: this.time })
@@ -133,9 +155,8 @@ export class World {
       } else if (body.event_action) this.events.push(body)
       else if (body.incident === undefined) this.mails.push({ ...body, from: name, at: this.time })
       else {
-        const notice = body as Notice
-        this.notices.push(notice)
-        this.received.push(`${name}: ${notice.incident.site || notice.kind} ${notice.status}`)
+        this.notifications.push(body)
+        this.received.push(`${name}: ${body.incident.site || body.kind} ${body.status}`)
       }
       const until = this.time + this.delays[name] * SECOND
       if (name in this.delays) await new Promise((respond) => this.#waiting.push({ until, respond }))
@@ -143,11 +164,12 @@ export class World {
       return this.time
     }
     const overrides = () => this.overrides
-    const suspects = () => this.suspects
     const log = { info: line, warn: line, error: line }
     const fleet = {
       clock,
       prober: {},
+      problems: { set: () => {} },
+      endpointIndex: { configuration: {} },
       get overrides() {
         return { inForce: overrides() }
       },
@@ -159,19 +181,17 @@ export class World {
         return contact()
       },
     }
-    const server = { host: { sendNotice }, served, fleet, log }
+    this.#failbacks.set(name, new Failbacks(fleet))
+    const server = { id: name, host: { sendNotification }, served, fleet, log }
     return new Notifier(
       server,
       {
-        poll,
-        describeSender: senderNow,
+        poll: senderNow,
         knowsEnd: () => this.knowsEnd,
-        seenFrom: () => [],
-        groundsOf: ({ kind }) => this.groundsByKind[kind] ?? this.grounds,
-        listSuspects: suspects,
+        weigh: ([{ kind }]) => ({ sureAt: this.doubted.includes(kind) ? Number.POSITIVE_INFINITY : 0, seenFrom: [] }),
       },
       {
-        headline: (team) => (team === undefined ? {} : this.teamHeadline),
+        findChange: () => this.change,
         respondsWithErrors: () => false,
         findIncident: (id) => this.recorded.find((incident) => incident.id === id),
         onPage: (_, page) => this.pages.push(page),
@@ -224,8 +244,13 @@ export class World {
       for (const { until, respond } of this.#waiting) if (until <= this.time) respond()
       for (const name of this.alive) {
         this.#heardAt.set(name, this.time)
-        this.notifiers.get(name)!.poll(this.own.get(name) ?? this.incidents)
-        this.notifiers.get(name)!.pollFindings(this.ownFindings.get(name) ?? this.findings)
+        const incidents = this.own.get(name) ?? this.incidents
+        const failures = incidents.filter(({ upAt }) => upAt === undefined).flatMap(problemsOf)
+        const atSites = this.#failbacks
+          .get(name)
+          .extend(failures)
+          .map((problem) => (this.isInMinority ? { ...problem, isDormant: true } : problem))
+        this.notifiers.get(name)!.poll([...atSites, ...this.problems], incidents)
         await new Promise(setImmediate)
       }
     }

@@ -18,7 +18,7 @@ let notices = []
 async function open(config) {
   fleet = new ProbingFleet()
   notices = []
-  server = await fleet.start('ns1', config, { sendNotice: async (_, notice) => void notices.push(notice) })
+  server = await fleet.start('ns1', config, { sendNotification: async (_, notice) => void notices.push(notice) })
   for (const name of ['iad', 'sin']) fleet.startAgent(name)
   api = await openApi(server)
   // The disk is real, and the server reads its earlier incidents and notices first.

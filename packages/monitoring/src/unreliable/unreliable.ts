@@ -17,18 +17,23 @@ import { BEAT_MS, elapsedMs, Memo } from '@windrose/system'
 import { formatList, parsePoolId, poolOfId, serviceOfId } from '@windrose/text'
 
 /** Tells people of pools and endpoints that fail a steady share of their probes (C8, C11). The package `fleet` finds them. */
-export function startUnreliable({ fleet, host, notes, metrics }: Server): void {
+export function startUnreliable({ fleet, host, metrics }: Server): void {
   const report = (): void => fleet.problems.set('pool_unreliable', listProblems(fleet))
   report()
   host.clock.every(BEAT_MS, report)
   const { unreliable } = fleet.verdicts
-  notes.add('unreliable', () => toNotes(describeUnreliable(fleet)))
-  notes.add(
+  fleet.problems.watch(
+    'unreliable',
+    () => toNotes(describeUnreliable(fleet)),
+    // Regular probes need not have confirmed these yet.
+    () => listPools(fleet).flatMap((pool) => (pool.isFailing ? aboutPool(pool.name, describePool(pool)) : [])),
+  )
+  fleet.problems.watch(
     'endpoint_unreliable',
     () => toNotes(describeEndpoints(fleet, true)),
     () => toNotes(describeEndpoints(fleet, true, unreliable.confirmed)),
   )
-  notes.add('clients_shared', () =>
+  fleet.problems.watch('clients_shared', () =>
     toNotes(describeOverloads(unreliable.overloads.filter(({ isLasting }) => !isLasting))),
   )
   metrics.add(UNRELIABLE_METRICS, fleet)
@@ -49,11 +54,6 @@ export function explainUnreliable(fleet: Fleet, service: Service): readonly stri
 /** The unreliable pools whose clients get other pools, as `service/site`. */
 export function listAvoided(fleet: Fleet): readonly string[] {
   return listPools(fleet).flatMap((pool) => (isLeft(pool) ? pool.name : []))
-}
-
-/** The pools that fail a share of their probes now, as `service/site`. Regular probes need not have confirmed that. */
-export function listFailing(fleet: Fleet): readonly string[] {
-  return listPools(fleet).flatMap((pool) => (pool.isFailing ? pool.name : []))
 }
 
 interface NamedPool extends UnreliablePool {
@@ -148,13 +148,13 @@ function listProblems(fleet: Fleet): readonly FoundProblem[] {
 /** If the clients have left, the incident of the site pages. A fault that has ended sends no page (C13). */
 function problemOf(pool: NamedPool): readonly FoundProblem[] {
   if (pool.reaction === 'noted' || pool.isEarly) return []
-  const isSymptom = isLeft(pool) || !pool.isFailing
-  return [{ ...aboutPool(pool.name, describePool(pool)), level: isLeft(pool) ? 'warn' : 'error', isSymptom }]
+  const isDormant = isLeft(pool) || !pool.isFailing
+  return [{ ...aboutPool(pool.name, describePool(pool)), level: isLeft(pool) ? 'warn' : 'error', isDormant }]
 }
 
-function aboutPool(subject: string, message: string): Pick<FoundProblem, 'subject' | 'service' | 'about' | 'message'> {
+function aboutPool(subject: string, message: string): Omit<FoundProblem, 'level'> {
   const service = serviceOfId(subject)
-  return { subject, service, about: { services: [service] }, message }
+  return { subject, service, about: { services: [service] }, labels: { pool: [subject] }, message }
 }
 
 function describeUnreliable(fleet: Fleet): ReadonlyMap<string, string> {

@@ -9,7 +9,7 @@ import { openStore } from './open-store.ts'
 import { startProberThread } from './prober/prober-thread.ts'
 import { THIS_PROCESS } from './process/process-identity.ts'
 import { checkReceiver } from './receivers/receiver-files.ts'
-import { sendHeartbeat, sendNotice } from './receivers/send-notice.ts'
+import { sendHeartbeat, sendNotification } from './receivers/send-notification.ts'
 
 /** The machine that this process runs on. The threads that compile and answer depend on how the process was started. */
 export function realHost(machine: Machine, threads: Pick<Host, 'compiler' | 'whatIf' | 'startAnswering'>): Host {
@@ -25,7 +25,7 @@ export function realHost(machine: Machine, threads: Pick<Host, 'compiler' | 'wha
     startProber: startProberThread,
     compression: realCompression,
     sendHeartbeat: (target) => sendHeartbeat(target, machine.disk),
-    sendNotice: (target, notice, signal) => sendNotice(target, notice, machine.disk, signal),
+    sendNotification: (target, notification, signal) => sendNotification(target, notification, machine.disk, signal),
     checkReceiver: (target) => checkReceiver(target, machine.disk),
     ...threads,
   }

@@ -20,7 +20,7 @@ import { KERNEL_METRICS } from '../host/metrics/kernel-metrics.ts'
 import { PROCESS_METRICS } from '../host/metrics/process-metrics.ts'
 import { realCompression } from '../host/real-host.ts'
 import { checkReceiver } from '../host/receivers/receiver-files.ts'
-import { sendHeartbeat, sendNotice } from '../host/receivers/send-notice.ts'
+import { sendHeartbeat, sendNotification } from '../host/receivers/send-notification.ts'
 
 /**
  * A server with all its features and real files, but without threads and sockets. It also has the fields of its loader, and what
@@ -180,7 +180,7 @@ export async function openFixture(config: string = CONFIG, options: FixtureOptio
     whatIf: inlineWhatIf,
     startAnswering: () => Promise.reject(new Error('this server has no sockets')),
     compression: realCompression,
-    sendNotice: (target, body, signal) => sendNotice(target, body, undefined, signal),
+    sendNotification: (target, body, signal) => sendNotification(target, body, undefined, signal),
     sendHeartbeat,
     checkReceiver: (target) => checkReceiver(target, realMachine.disk),
     ...options.host,

@@ -17,7 +17,9 @@ export async function openSickFleet(web, edit = (config) => config, agents = ['i
     .replaceAll(/, capacity: \d+/g, '')
   const service = `  web: { checks: [tcp], ${web} }\n`
   const config = `${base.replace(/(?<=services:\n).*(?=geo:)/s, service)}notify: [{ url: "http://127.0.0.1:1" }]\n`
-  const server = await fleet.start('ns1', edit(config), { sendNotice: async (_, notice) => void notices.push(notice) })
+  const server = await fleet.start('ns1', edit(config), {
+    sendNotification: async (_, notice) => void notices.push(notice),
+  })
   for (const name of agents) fleet.startAgent(name)
   const api = await openApi(server)
   const debts = new Map()

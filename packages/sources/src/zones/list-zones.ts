@@ -21,8 +21,8 @@ export async function listZones({ host, served, fleet }: Server, followedZones: 
   const transfers = new Map(configuration.transfers.map((transfer) => [apexKey(formatName(transfer.apex)), transfer]))
   const copyOf = new Map(copies.map((copy) => [copy.apex, copy]))
   const problems = new Map<string, ZoneBody['problems'][number][]>()
-  for (const { about, level, message, isSymptom } of fleet.problems.all) {
-    if (isSymptom) continue
+  for (const { about, level, message, isDormant } of fleet.problems.all) {
+    if (isDormant) continue
     for (const zone of about.zones?.map(apexKey) ?? []) problems.getOrInsert(zone, []).push({ level, message })
   }
   const severity = (zone: string): number =>

@@ -1,6 +1,6 @@
 import { UNCONFIRMED } from '@windrose/messages'
 import { poolOfId } from '@windrose/text'
-import { type Alarm, formatEndpoints, nameClients, type OverrideLookup } from '../describe-alarms.ts'
+import { type Alarm, aboutClients, formatEndpoints, nameClients, type OverrideLookup } from '../describe-alarms.ts'
 import { clientsKey } from '../failing-clients.ts'
 import type { ClientMeter } from './client-meter.ts'
 import { isTimerFailing } from './share-timer.ts'
@@ -27,20 +27,14 @@ export function describeShares(
       causes.length === 0
         ? `${who} had failing requests${UNCONFIRMED}`
         : `about ${percent} % of the requests fail for ${who}, as estimated from probes; most fail at ${formatEndpoints(causes, overrideOf)}`
-    const { family, area } = client
-    const pools = [...new Set(causes.map(poolOfId))]
     return [
       {
-        kind: 'requests_failing',
-        service,
-        family,
-        area,
-        clients,
+        ...aboutClients('requests_failing', service, clients, client),
         message,
-        pools,
+        labels: { pool: [...new Set(causes.map(poolOfId))] },
         failedShare: causes.length > 0 ? percent / 100 : 0,
         isFiring: true,
-        isFailing: causes.length > 0,
+        isDormant: causes.length === 0,
       },
     ]
   })
@@ -48,18 +42,8 @@ export function describeShares(
 
 /** It sends nothing. Without it, this server would forget the page of a quicker one, and send its own. */
 function describePending(service: string): Alarm {
-  const clients = service
-  const message = `requests to ${service} have failed lately`
-  return {
-    kind: 'requests_failing',
-    service,
-    family: 'ipv4',
-    area: undefined,
-    clients,
-    message,
-    isFiring: false,
-    isFailing: false,
-  }
+  const about = aboutClients('requests_failing', service, service, { family: 'ipv4', area: undefined })
+  return { ...about, message: `requests to ${service} have failed lately`, isFiring: false, isDormant: true }
 }
 
 function isFiring({ timer }: ClientMeter): boolean {

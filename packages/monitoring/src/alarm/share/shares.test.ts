@@ -32,7 +32,7 @@ async function open({
     // Extra probes would use up the pattern of failures that a test makes up.
     .replace('timeout: 2s', `timeout: 2s, fall: 3${check}`)
     .replace('    checks: [tcp]', `    checks: [tcp]\n    ${service}`)
-  const host = { sendNotice: async (_, notice) => void notices.push(notice) }
+  const host = { sendNotification: async (_, notice) => void notices.push(notice) }
   server = await fleet.start('ns1', edit(`${config}notify: [{ url: "http://127.0.0.1:1" }]\n`), host)
   api = await openApi(server)
   for (const name of ['iad', 'sin']) fleet.startAgent(name)
@@ -95,7 +95,7 @@ test('the survivor of a pair that fails a third of its requests is paged once, a
   await pass(180)
   expect(notices).toMatchObject([{ severity: 'page', harms: [{ kind: 'partial', service: 'web' }] }])
   expect(notices[0].text).toMatch(
-    /^New: about 3\d % of the requests fail for clients of web, .* web\/fra\/192.0.2.1\.$/,
+    /^New: about 3\d % of the requests fail for clients of web, .* web\/fra\/192.0.2.1\. What to do/,
   )
   expect(statusHeadline(server.status.summary('')).heading).toBe('Users of web may get errors.')
   expect((await pass(300)) / 300).toBeCloseTo(1 / 3, 1)

@@ -34,7 +34,7 @@ export class IncidentRecorder {
   readonly #server: Server
   readonly #archive: IncidentArchive
   readonly #history: History
-  readonly #actions: RecentActions
+  readonly actions: RecentActions
   readonly #pools = new PoolAnswers()
   /** By id. */
   #drafts = new Map<string, Draft>()
@@ -53,7 +53,7 @@ export class IncidentRecorder {
     this.#archive = archive
     this.#history = history
     this.#tracked = server.stateFile('tracked-incidents.json')
-    this.#actions = new RecentActions(server.fleet, history)
+    this.actions = new RecentActions(server.fleet, history)
   }
 
   /** Returns the open and the latest incidents of the previous process, newest first. It may leave the other records unread. */
@@ -217,7 +217,7 @@ export class IncidentRecorder {
       ...record,
       fleet: [...new Set([...record.fleet, ...servers])],
       isClockWrong: record.isClockWrong || this.#isClockWrong,
-      actions: this.#actions.addTo(record.actions, record.incident),
+      actions: this.actions.addTo(record.actions, record.incident),
     }
   }
 

@@ -5,7 +5,7 @@ import { listOverrideActions, toSourceChangeBody } from '@windrose/history'
 import { formatAction } from '@windrose/messages'
 import { findUnmatched, type Override } from '@windrose/overrides'
 import type { TwoPhaseSet } from '@windrose/store'
-import { printableText } from '@windrose/text'
+import { HOLD_AUTHOR, printableText } from '@windrose/text'
 import type { Incident } from '../incident.ts'
 import { EVENTS_MAX, type RecordedAction } from './record.ts'
 
@@ -29,8 +29,21 @@ export class RecentActions {
     history.lists.files.follow<SourceLine>('source', keepIn(this.#lists))
   }
 
+  /** The last change that has touched one of these services, in the ten minutes before a time. The servers' own holds are no changes. */
+  findLast(services: readonly string[], at: number): RecordedAction | undefined {
+    const actions = this.addTo([], { downAt: at, upAt: at, services: services.map((service) => ({ service })) })
+    return actions.findLast(({ by, text }) => by !== '' && by !== HOLD_AUTHOR && !text.startsWith(REJECTED))
+  }
+
   /** Adds the actions that concern an incident's services: those during it, and those shortly before it, which may be its cause. */
-  addTo(known: readonly RecordedAction[], { downAt, upAt, services }: Incident): readonly RecordedAction[] {
+  addTo(
+    known: readonly RecordedAction[],
+    {
+      downAt,
+      upAt,
+      services,
+    }: Pick<Incident, 'downAt' | 'upAt'> & { readonly services: readonly { service: string }[] },
+  ): readonly RecordedAction[] {
     const { clock } = this.#fleet
     const isWithin = ({ at }: { at: number }): boolean => at >= downAt - BEFORE_MS && at <= (upAt ?? at)
     const hurt = new Set(services.map(({ service }) => service))
@@ -88,7 +101,7 @@ function describeConfiguration({
   error,
 }: ConfigurationLine): RecordedAction {
   if (by === 'start') return { at, by: '', text: `server ${server} started` }
-  if (error !== null) return { at, by, text: `configuration rejected: ${error}` }
+  if (error !== null) return { at, by, text: `${REJECTED}${error}` }
   const what = rollout === undefined ? `configuration ${revision} loaded` : `${ROLLOUT}${rollout.id}`
   return { at, by, text: [what, ...(reason ? [reason] : []), ...changes].join('; ') }
 }
@@ -115,6 +128,7 @@ export function joinActions(
   return joined.sort((a, b) => a.at - b.at)
 }
 
+const REJECTED = 'configuration rejected: '
 const SAME_MS = 30_000
 /** A text that begins so has an id. It is one action, however long the servers took to follow each other. */
 const ROLLOUT = 'rollout '

@@ -53,7 +53,7 @@ async function loadValue(
   read: (text: string) => ReceiverValue,
 ): Promise<string> {
   const present = await loadText(disk, file).catch((error: unknown) => {
-    // A notice must get out even if the disk hangs.
+    // A notification must get out even if the disk hangs.
     if (text !== undefined && isDiskHang(error)) return text
     throw new Error(`cannot read ${file}: ${describeFileError(error)}`)
   })

@@ -2,7 +2,7 @@ import { once } from 'node:events'
 import { connect, isIP, type Socket } from 'node:net'
 import { hostname } from 'node:os'
 import type { ReceiverUrl } from '@windrose/config'
-import { MAIL_MS_MAX, type Mail, NoticeRefused } from '@windrose/core'
+import { MAIL_MS_MAX, type Mail, NotificationRefused } from '@windrose/core'
 import { isLoopback } from '@windrose/ip'
 import { allowDistantHosts, type Disk, describeConnectionError } from '@windrose/system'
 import { printableText } from '@windrose/text'
@@ -112,15 +112,15 @@ function explain(
 ): Error {
   const show = (text: string): string => printableText(secret ? text.replaceAll(secret, '***') : text, 200)
   if (command === 'STARTTLS' && response !== undefined)
-    return new NoticeRefused('the mail server refuses STARTTLS, which "auth" and "ca_file" need', show(response))
+    return new NotificationRefused('the mail server refuses STARTTLS, which "auth" and "ca_file" need', show(response))
   // A server may quote the login, which has the password in base64.
   if (code === 'EAUTH')
-    return new NoticeRefused(
+    return new NotificationRefused(
       `the mail server refuses the login (${responseCode})`,
       show((response ?? '').replace(/[\w+/]{16,}=*/g, '***')),
     )
   if (responseCode !== undefined)
-    return new NoticeRefused(`SMTP reply ${responseCode} to ${command}`, show(response ?? ''))
+    return new NotificationRefused(`SMTP reply ${responseCode} to ${command}`, show(response ?? ''))
   if (UNTRUSTED.test(message)) return new UntrustedCertificate(show(message))
   if (/wrong version number/.test(message)) return new Error('this port does not begin with TLS: use smtp://')
   return new Error(show(message) || code)

@@ -32,7 +32,7 @@ zones: { gslb.example.com: { records: gslb.zone, templates: { "*.apps": app } } 
   sent = []
   results = new Map()
   fleet.resultOf = (_, { address, check }) => results.get(`${check.host.split('.')[0]} ${address}`) ?? {}
-  server = await fleet.start('ns1', config, { sendNotice: async (_, notice) => void sent.push(notice) })
+  server = await fleet.start('ns1', config, { sendNotification: async (_, notice) => void sent.push(notice) })
   while (!Number.isFinite(server.notifier.polledAt)) await pass(3)
 }
 
