@@ -116,7 +116,7 @@ export class ServerMachine extends SimulatedMachine {
         brotli: async (content) => brotliCompressSync(content),
         gunzip: async (gzipped, maxOutputLength) => gunzipSync(gzipped, { maxOutputLength }),
       },
-      sendNotice: (_, body) => outside.receiveNotice(process, body),
+      sendNotification: (_, body) => outside.receiveNotice(process, body),
       startAnswering,
     }
   }

@@ -1,11 +1,11 @@
-import { type ArrivedNotice, noticesOf, openPages } from '../../evidence/notice.ts'
+import { type ArrivedNotice, openPages } from '../../evidence/notice.ts'
 import { quietMs } from '../../evidence/truth.ts'
 import type { SimulatedHistory } from '../../history.ts'
 import { OUTSIDE } from '../../layout.ts'
 import { brokenBy } from '../../ruling.ts'
 import { read } from '../../world/user.ts'
 import type { World } from '../../world/world.ts'
-import { PAGE_AFTER_MS, pagesOf } from './night-fleet.ts'
+import { isPage, PAGE_AFTER_MS, pagesOf } from './night-fleet.ts'
 
 /** A pool of one machine. */
 export interface WatchedPool {
@@ -29,7 +29,7 @@ interface Past {
  *
  *   lasted   a page names a pool that has failed for `page_after` in all, and has clients
  *   told     an open message names each pool that keeps failing
- *   held     a page has named each pool that awaits failback
+ *   held     an open page names each pool that awaits failback
  */
 export function waitJudge(pools: readonly WatchedPool[]): (world: World) => Promise<void> {
   const pasts = new Map(
@@ -60,17 +60,18 @@ export function waitJudge(pools: readonly WatchedPool[]): (world: World) => Prom
     judged = pages.length
     if (now % EVERY_MS !== 0 || world.network.faults.length > 0 || quietMs(world) < TOLD_MS) return
     const overrides = (await read(world, world.servers[0]!, 'GET /api/v1/overrides'))?.body.overrides ?? []
-    // What has shared a page waits again when that is resolved.
-    const resolvedAt = noticesOf(world).findLast(({ status }) => status === 'up')?.at ?? 0
     for (const [pool, past] of pasts) {
       const name = `${pool.service}/${pool.site}`
       past.heldSince = overrides.some(({ target }) => target === name) ? (past.heldSince ?? now) : undefined
       if (now - (past.heldSince ?? now) > TOLD_MS)
         world.rule(
           'A13 held',
-          brokenBy(!pages.some((page) => names(page, pool)) && `${name} awaits failback, and no page has named it`),
+          brokenBy(
+            !openPages(world).some((page) => isPage(page) && names(page, pool)) &&
+              `${name} awaits failback, and no open page names it`,
+          ),
         )
-      if (now - Math.max(past.failingSince ?? now, resolvedAt) <= TOLD_MS) continue
+      if (now - (past.failingSince ?? now) <= TOLD_MS) continue
       const open = openPages(world).filter(
         ({ severity }) => severity === 'page' || pool.isIdle || past.heldSince !== undefined,
       )
@@ -82,9 +83,7 @@ export function waitJudge(pools: readonly WatchedPool[]): (world: World) => Prom
   }
 }
 
-/** The headline does not count, because it lists whatever is wrong. */
-function names({ text }: ArrivedNotice, { service, site }: WatchedPool): boolean {
-  const said = /\bNew\b.*/.exec(text)?.[0] ?? ''
+function names({ text: said }: ArrivedNotice, { service, site }: WatchedPool): boolean {
   return said.includes(`${service}/${site}`) || new RegExp(`site ${site} [^:]*\\b${service}\\b`).test(said)
 }
 
@@ -116,5 +115,5 @@ const TICK_MS = 500
 const EVERY_MS = 2000
 /** The verdict follows a repair within this time. */
 const RISE_MS = 6000
-/** A shared page ends, and then the harm waits for `page_after` and for the time between two messages. */
+/** A failure waits for `page_after`, for a worse one, and for the time between two messages. */
 const TOLD_MS = 75_000

@@ -1,4 +1,5 @@
 import type { StatusBody } from '@windrose/api'
+import { parsePoolId } from '@windrose/text'
 import { Contacts } from '../../evidence/contacts.ts'
 import {
   type ArrivedNotice,
@@ -8,7 +9,6 @@ import {
   PAGED_MS,
   RANK_MS,
   topicOf,
-  unreachedIn,
 } from '../../evidence/notice.ts'
 import { onlyEpisode, quietMs, readServerStatus, SETTLE_MS } from '../../evidence/truth.ts'
 import { observerOf, type SimulatedHistory } from '../../history.ts'
@@ -78,10 +78,7 @@ export class NoticeJudge {
       const wanted = WANTED[fault.kind]
       const overdueMs = world.timeline.now - from - PAGED_MS
       if (wanted === undefined || to - from < PAGED_MS || overdueMs < 0 || overdueMs >= EVERY_MS) continue
-      // A6: a fire that takes all stores leaves each server in a minority, which names the site in the page `isolated`.
-      const takesStores = fault.kind === 'burn' && world.layout.stores.every(({ site }) => site === fault.at)
-      const isNamed = takesStores && noticesOf(world).some((notice) => unreachedIn(notice).includes(fault.at))
-      const isSent = isNamed || this.#topics.has(`${wanted} ${fault.at}`)
+      const isSent = this.#topics.has(`${wanted} ${fault.at}`)
       const flaw = !isSent && `nobody has sent a notice of ${wanted} for ${fault.at}`
       world.rule(line, exception || (episodes.length > 1 ? 'EH4' : brokenBy(flaw)))
     }
@@ -140,9 +137,17 @@ function deadListedAt({ outside }: World, { kind, status, subject, incident }: A
   return Math.max(0, ...services.map(({ service }) => outside.deadListedAt.get(`${service}/${subject}`) ?? 0))
 }
 
-/** Whether a server still has the problem of an open notice. Other judges test whether `status` is right about it. */
-async function hasProblem(world: World, { kind, status }: ArrivedNotice): Promise<boolean> {
-  for (const server of status === 'down' && OF_ANSWERS.includes(kind) ? world.servers : [])
-    if ((await readServerStatus(world, server))?.problems.some((problem) => problem.kind === kind)) return true
+/**
+ * Whether a server still has the problem of an open notice. The page of a site lasts while one of its pools awaits failback. Other judges test
+ * whether `status` is right about that.
+ */
+async function hasProblem(world: World, { kind, status, subject: site, text }: ArrivedNotice): Promise<boolean> {
+  const isCause = (problem: StatusBody['problems'][number]): boolean => {
+    if (kind !== 'site_down' || problem.kind !== 'awaits_failback') return problem.kind === kind
+    const held = parsePoolId(problem.subject).site
+    return held === site || text.includes(`site ${held} `)
+  }
+  for (const server of status === 'down' && [...OF_ANSWERS, 'site_down'].includes(kind) ? world.servers : [])
+    if ((await readServerStatus(world, server))?.problems.some(isCause)) return true
   return false
 }
