@@ -19,7 +19,7 @@ export class FaultyOrigins {
 
   /**
    * One nginx listens on all addresses of the benchmark's own network namespace. A file `ADDRESS-PERCENT` turns errors on.
-   * With a file `ADDRESS-hang`, requests wait for an hour, or until the client gives up.
+   * With a file `ADDRESS-hang`, requests wait 10 s, longer than any client. nginx keeps the connection until then, also if the client has left.
    * At a small standby, `ADDRESS/PATH-PERCENT` adds errors for one path. Requests are logged for the addresses in `counted`.
    */
   constructor(folder: string, counted: readonly string[]) {
@@ -40,7 +40,7 @@ http { log_format probe '$msec $server_addr $uri'; access_log ${folder}/probes.l
     ${errors.join('\n')}
     if (-f ${folder}/$server_addr-hang) { break; }
     return 200 ok;
-    location / { echo_sleep 3600; } }
+    location / { echo_status 504; echo_sleep 10; } }
   server { ${SMALL_STANDBYS.map(({ spare }) => `listen ${spare.address}:${ORIGIN_PORT};`).join(' ')}
     ${errors.join('\n')}
     ${sheds.map((percent) => `if (-f ${folder}/$server_addr$uri-$shed${percent}) { return 503 no; }`).join('\n')}
