@@ -51,6 +51,12 @@ export const TRIGGERS: Readonly<Record<string, () => SimulatedHistory>> = {
     )
     return history
   },
+  'server-reaches-no-site': () => ({
+    ...healthHistory(1, layoutOf(['ams', 'ord', 'sin'], { isSigned: false }), [
+      faultStep({ kind: 'isolated', at: 'ams' }, WARM_MS),
+    ]),
+    endMs: 100_000,
+  }),
   'only-store-burns': () => ({
     ...healthHistory(1, layoutOf(['ams', 'ord', 'sin'], { stores: ['ams'], isSigned: false }), [
       faultStep({ kind: 'burn', at: 'ams' }, WARM_MS),

@@ -147,7 +147,9 @@ async function hasProblem(world: World, { kind, status, subject: site, text }: A
     const held = parsePoolId(problem.subject).site
     return held === site || text.includes(`site ${held} `)
   }
-  for (const server of status === 'down' && [...OF_ANSWERS, 'site_down'].includes(kind) ? world.servers : [])
+  for (const server of status === 'down' && [...OF_ANSWERS, 'site_down', 'awaits_failback'].includes(kind)
+    ? world.servers
+    : [])
     if ((await readServerStatus(world, server))?.problems.some(isCause)) return true
   return false
 }

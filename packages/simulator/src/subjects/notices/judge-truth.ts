@@ -82,7 +82,15 @@ function passesTest(world: World, state: Network, member: NetworkMember): boolea
 function judgeDown(sample: NoticeSample, sender: StatusBody): Ruling {
   const { notice, breaks } = sample
   if (notice.harms.length === 0) return notice.text.includes('flapping') ? 'EA3' : breaks('it names no harm')
-  const causes = notice.harms.map((harm) => findCause(sample, harm))
+  // A pool that awaits failback may have recovered long ago. H14 judges the wait.
+  const isWait = ({ kind, service }: NoticedHarm): boolean =>
+    kind === 'partial' &&
+    notice.text.includes('windrose failback') &&
+    sender.problems.some(
+      ({ kind, subject }) => kind === 'awaits_failback' && subject === `${service}/${notice.subject}`,
+    )
+  if (notice.harms.every((harm) => !harm.isNew || isWait(harm)) && notice.harms.some(isWait)) return KEPT
+  const causes = notice.harms.filter((harm) => !isWait(harm)).map((harm) => findCause(sample, harm))
   const unfounded = causes.find(({ isFounded }) => isFounded === false)?.harm
   if (unfounded !== undefined)
     return breaks(`"${unfounded.kind}" has no cause in ${unfounded.service}/${notice.subject}`)
