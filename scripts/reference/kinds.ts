@@ -1,5 +1,5 @@
 import { type AnyKind, KINDS, NOTE_KINDS } from '../../packages/api/src/problems.ts'
-import { INHIBITIONS, SOON_MS } from '../../packages/monitoring/src/problems/inhibitions.ts'
+import { INHIBITIONS, RETURN_MS, SOON_MS } from '../../packages/fleet/src/problems/inhibitions.ts'
 import { formatSpan } from '../../packages/text/src/index.ts'
 import { type Blocks, formatTable, markCode } from './blocks.ts'
 import { MEANINGS } from './meanings.ts'
@@ -28,10 +28,16 @@ export function kindBlocks(): Blocks {
     ),
     inhibitions: formatTable(
       ['sources', 'targets', 'with the same', 'only'],
-      INHIBITIONS.map(({ sources, targets, equal, isBrief, isForPeople }) => [
+      INHIBITIONS.map(({ sources, targets, equal, isBrief, isForPeople, isForReturns }) => [
         ...[sources, targets].map((names) => names.map((name) => `\`${name}\``).join(', ')),
         equal,
-        [isForPeople && 'with `page_after`', isBrief && `within ${formatSpan(SOON_MS)}`].filter(Boolean).join(', '),
+        [
+          isForPeople && 'with `page_after`',
+          isBrief && `within ${formatSpan(SOON_MS)}`,
+          isForReturns && `for ${formatSpan(RETURN_MS)} of a repeated failure`,
+        ]
+          .filter(Boolean)
+          .join(', '),
       ]),
     ),
     tickets: tickets.map(({ link }) => link).join(',\n'),

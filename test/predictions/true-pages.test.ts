@@ -5,9 +5,9 @@ import { offerDrains } from '../../packages/dashboard/src/now/offer-drains.ts'
 import { listChanges } from '../../packages/dashboard/src/timeline/changes.ts'
 import { timelineHeadline } from '../../packages/dashboard/src/timeline/headline.ts'
 import { toIncidentBody } from '../../packages/monitoring/src/incidents/incident.ts'
+import { problemsOf } from '../../packages/monitoring/src/incidents/incident-problems.ts'
 import { stepIncidents } from '../../packages/monitoring/src/incidents/step-incidents.ts'
 import { describeProblems } from '../../packages/monitoring/src/notifications/compose-text.ts'
-import { problemsOf } from '../../packages/monitoring/src/problems/incident-problems.ts'
 
 const SITES = ['ams', 'fra', 'iad', 'ord', 'sin']
 const SERVICES = ['web', 'api', 'vpn']
@@ -57,7 +57,7 @@ function play(history) {
           isPartial,
           isKeptOut: false,
           firstFailureAt: at,
-          reason: 'timeout',
+          cause: { reason: 'timeout' },
           ttlMs: 30_000,
         }
       }),
@@ -140,7 +140,14 @@ test('the headline, notices and status claim only what is true of each site and 
   await forAllHistories((history, { status, open }) => {
     const { heading, lead } = statusHeadline(status)
     const incidents = (site) => open.find((incident) => incident.site === site)
-    const context = { seenFrom: [], sites: [], incidents, respondsWithErrors: () => false, findChange: () => undefined }
+    const context = {
+      seenFrom: [],
+      sites: [],
+      manualPools: new Set(),
+      incidents,
+      respondsWithErrors: () => false,
+      findChange: () => undefined,
+    }
     const failing = open.map(problemsOf).filter(({ length }) => length > 0)
     const notices = failing.map((problems) => describeProblems('New', problems, context))
     for (const text of [heading, lead, ...notices, ...status.incidents.map(formatIncidentLine)])

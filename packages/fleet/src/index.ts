@@ -10,7 +10,9 @@ export { Fleet } from './fleet.ts'
 export type { FleetOptions } from './fleet-options.ts'
 export { blindProblem } from './problems/blind-spots.ts'
 export { CLOCK_TOLERANCE_MS } from './problems/find-problems.ts'
+export { INHIBITIONS, Inhibitor, RETURN_MS, SOON_MS } from './problems/inhibitions.ts'
 export { behindProblem } from './problems/late-probers.ts'
+export { problemKey, unreliableKey } from './problems/problem-keys.ts'
 export {
   type FleetProblem,
   type FoundNote,

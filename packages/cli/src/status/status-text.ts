@@ -59,7 +59,8 @@ function summaryText(status: StatusBody): string {
   const isReported = status.problems.some(({ kind }) => kind === 'servers_differ')
   const differing = isReported || status.team !== undefined ? [] : differenceLines(status.servers)
   const wrong = [...wrongLines(status), ...differing.map((line) => paint('yellow', line))]
-  const isOutage = status.incidents.length > 0 || hasErrors(status)
+  const isOutage =
+    status.incidents.length > 0 || hasErrors(status) || status.problems.some(({ kind }) => kind === 'awaits_failback')
   return [
     ...(wrong.length > 0 || failingNotes(status).length > 0 ? wrong : [paint('green', 'all healthy')]),
     ...connectionLines(status),

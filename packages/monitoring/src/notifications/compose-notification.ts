@@ -1,20 +1,40 @@
 import { KINDS } from '@windrose/api'
-import { type Configuration, receivesService } from '@windrose/config'
+import { type Configuration, type NotifyTarget, receivesService } from '@windrose/config'
 import type { Problem } from '@windrose/fleet'
 import { minOf } from '@windrose/system'
+import { poolOfId } from '@windrose/text'
 import { type Incident, incidentId, toIncidentBody } from '../incidents/incident.ts'
 import { joinIncidents } from '../incidents/join-incidents.ts'
 import { limitIncident } from '../incidents/limit-incident.ts'
-import { groupOf } from '../problems/problem-keys.ts'
 import { openDashboardUrl } from '../status/dashboard-url.ts'
 import { describeEnd, describeProblems, type TextContext } from './compose-text.ts'
-import type { Delivery } from './courier.ts'
 import { hasNoAddress } from './evidence.ts'
 import { type Alert, type Notification, shorten } from './formats/format.ts'
 import { receiverFormatOf } from './formats/formats.ts'
+import { type Group, groupOf } from './groups.ts'
 import type { LogEntry, OpenUpdate } from './log-entries.ts'
-import type { Update } from './open-group.ts'
+import type { OpenGroup, Update } from './open-group.ts'
+import type { Retries } from './retries.ts'
 import type { TrackedProblem } from './tracked-problems.ts'
+
+/** A notification that is due for one receiver. */
+export interface Delivery {
+  /** `end` resolves the whole group, and `resolve` only the updates that are `ending`. */
+  readonly purpose: 'news' | 'repeat' | 'resolve' | 'end'
+  readonly target: NotifyTarget
+  readonly group: Group
+  readonly open: OpenGroup
+  readonly retries: Retries
+  /** Those of the group come first. The others share its page. */
+  readonly news: readonly TrackedProblem[]
+  readonly isTicket?: boolean
+  readonly seenFrom: readonly string[]
+  /** The updates for which this server sees a reason. */
+  readonly repeated: readonly Update[]
+  readonly ending: readonly Update[]
+  /** The latest incident of a site, as far as it concerns the receiver. */
+  readonly incidents: (site: string) => Incident | undefined
+}
 
 /** The functions through which a notification reads other features. */
 export interface Background extends Pick<TextContext, 'respondsWithErrors' | 'findChange'> {
@@ -45,10 +65,13 @@ export function composeNotification(delivery: Delivery, previous: LogEntry | und
   const follows = first !== undefined || (mergesAlerts && previous !== undefined && timeMs - previous.at < GROUP_MS)
   const update = !isNews ? (first!.update ?? 0) : follows ? (previous!.update ?? 0) + 1 : 0
   const incident = chooseIncident(delivery, first, context)
-  const flapping = findFlapping(delivery)
-  const texts = { ...context, seenFrom, incidents: delivery.incidents, sites: configuration.sites }
+  const flapping = new Set(findFlapping(delivery))
+  const manual =
+    group.kind === 'site_down' ? configuration.endpoints.filter(({ manualFailback }) => manualFailback) : []
+  const manualPools = new Set(manual.map(({ endpoint }) => poolOfId(endpoint.id)))
+  const texts = { ...context, manualPools, seenFrom, incidents: delivery.incidents, sites: configuration.sites }
   const describe = (label: 'New' | 'Ongoing', problems: readonly TrackedProblem[], at = timeMs): string => {
-    const flaps = problems.some((problem) => flapping.includes(problem) || (!isNews && problem.told?.isFlapping))
+    const flaps = problems.some((problem) => flapping.has(problem) || (!isNews && problem.told?.isFlapping))
     return describeProblems(
       label,
       problems.flatMap((problem) => (problem.isSending ? problem.news : problem.records)),
@@ -84,7 +107,7 @@ export function composeNotification(delivery: Delivery, previous: LogEntry | und
   const isIn = (updates: readonly Update[], number: number): boolean =>
     updates.some((candidate) => candidate.update === number)
   const isPage = (number: number): boolean => KINDS[group.kind].severity === 'page' && !tickets.includes(number)
-  const lists = open.toEntry(after, flapping)
+  const lists = open.toEntry(after, [...flapping])
   const repeat = ({ update, problems, text = '', at, noAddress }: Update): Alert => {
     const holding = problems.filter(({ heldSince, isSending }) => heldSince !== undefined && !isSending)
     return {
@@ -145,12 +168,11 @@ function findFlapping({ target, group, news }: Delivery): readonly TrackedProble
 /** The field `harms`: each pool and each set of clients once, the worst first. */
 function listImpacts(
   problems: readonly TrackedProblem[],
-  flapping: readonly TrackedProblem[],
+  flapping: ReadonlySet<TrackedProblem>,
 ): NonNullable<Notification['harms']> {
-  const flaps = new Set(flapping)
   const all = problems.flatMap((problem) => {
     const { isSending: isNew, heldSince, news, records, told } = problem
-    const isFlapping = flaps.has(problem) || (!isNew && told?.isFlapping === true)
+    const isFlapping = flapping.has(problem) || (!isNew && told?.isFlapping === true)
     const isListed = ({ kind, impact }: Problem): boolean =>
       impact?.kind === 'no_address' ||
       kind === 'requests_failing' ||

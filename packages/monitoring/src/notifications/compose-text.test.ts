@@ -26,7 +26,7 @@ test('a page says what has failed, where its users are, what was changed, and wh
   world.up()
   await world.pass(2)
   expect(world.notifications.map(({ text }) => text)).toEqual([
-    'New: site fra is down for web: timeout. Its users get iad. Changed 3 s earlier by ann: configuration 1a loaded; checks.login.path changed. What to do: Repair the site. Details: windrose status',
+    'New: site fra is down for web: timeout. Its users now go to iad. Changed 3 s earlier by ann: configuration 1a loaded; checks.login.path changed. What to do: Repair the site, or undo that change.',
     'Resolved: site fra is up again for web, after 60 s.',
   ])
 })
@@ -62,7 +62,12 @@ test('no page has more than 60 words, or lacks its remedy, however much has fail
       assert(notifications.length > 0)
       for (const { text, kind } of notifications) {
         assert(text.split(' ').length <= PAGE_WORDS_MAX, text)
-        assert(text.endsWith(`What to do: ${KINDS[kind].remedy}`) && !text.includes('docs/'), text)
+        assert(
+          text.endsWith(
+            `What to do: ${kind === 'site_down' ? 'Repair the site, or undo that change.' : KINDS[kind].remedy}`,
+          ) && !text.includes('docs/'),
+          text,
+        )
       }
     }),
     { numRuns: 60 },
@@ -84,4 +89,22 @@ test.each([
 test('Slack gets an escaped text', async () => {
   const { notifications } = await page((world) => (world.incidents[0].services[0].outages[0].reason = 'status 500 <b>'))
   expect(SLACK.compose(notifications[0])[0].text).toContain('status 500 &lt;b&gt;')
+})
+
+test.each([
+  [
+    'their clients have no address',
+    (world) =>
+      world.worsen('web', { moved: [{ to: 'iad' }], unserved: [{ clients: 'web', groups: ['ipv4 '], isCause: true }] }),
+  ],
+  [
+    'that site has failed too',
+    (world) => {
+      world.worsen('web', { moved: [{ to: 'iad' }] })
+      world.incidents = [...world.incidents, { ...world.incidents[0], site: 'iad' }]
+    },
+  ],
+])('a page does not say where users go if %s', async (_, prepare) => {
+  const { notifications } = await page(prepare)
+  expect(notifications[0].text).not.toContain('Its users')
 })

@@ -5,12 +5,15 @@ import { formatExtent, formatIncident, presentExtent } from '@windrose/messages'
 import { formatFirst, formatList, formatRoughDuration } from '@windrose/text'
 import { type Incident, toIncidentBody } from '../incidents/incident.ts'
 import type { RecordedAction } from '../incidents/records/record.ts'
-import { type Group, groupOf } from '../problems/problem-keys.ts'
+import { hasNoAddress } from './evidence.ts'
+import { type Group, groupOf } from './groups.ts'
 
 /** The facts that a text needs besides its problems. */
 export interface TextContext {
   readonly seenFrom: readonly string[]
   readonly sites: readonly { readonly name: string; readonly title?: string | undefined }[]
+  /** The pools with `failback: manual`, as `service/site`. */
+  readonly manualPools: ReadonlySet<string>
   readonly incidents: (site: string) => Incident | undefined
   /** Whether a pool of the chosen services is out of the answers, and responds with errors now. */
   readonly respondsWithErrors: (incident: Incident, isChosen: ServiceChoice) => boolean
@@ -31,34 +34,60 @@ export function describeProblems(
   context: TextContext & { readonly flaps: boolean; readonly at: number },
 ): string {
   const { seenFrom, flaps, at } = context
-  const [own, ...others] = Map.groupBy(problems, groupOf).values()
+  const [own, ...others] = [...Map.groupBy(problems, groupOf).values()].sort(
+    (a, b) => Number(isSuspect(a)) - Number(isSuspect(b)),
+  )
   const { kind } = own![0]!
   const isPage = KINDS[kind].severity === 'page'
   const change = isPage ? context.findChange(servicesOf(problems), at) : undefined
-  const held = distinct(problems.flatMap(({ impact, labels }) => (impact?.awaitsFailback ? labels!.pool! : [])))
+  const isServed = !hasNoAddress(problems)
+  const awaits = ({ kind, impact, labels }: Problem): boolean =>
+    kind === 'site_down' &&
+    (impact!.awaitsFailback ?? (isServed && !impact!.isIdle && context.manualPools.has(labels!.pool![0]!)))
+  const held = problems.find(awaits)?.labels?.pool?.[0]
   const remedy =
-    held.length > 0 ? `Check ${formatFirst(held, 1)}, then run windrose failback ${held[0]}.` : KINDS[kind].remedy
+    held !== undefined
+      ? `Check ${held}, then run windrose failback ${held}.`
+      : change && kind === 'site_down'
+        ? 'Repair the site, or undo that change.'
+        : KINDS[kind].remedy
+  const users = kind === 'site_down' ? describeUsers(own!, isServed, context) : []
   const rest = [
-    ...(kind === 'site_down' ? describeUsers(own!, context) : []),
-    flaps && 'It is flapping, so this stays open until 15 quiet minutes.',
+    flaps && 'It is flapping, so this page stays open.',
     change &&
       `Changed ${formatRoughDuration(at - change.at)} earlier by ${clip(change.by, 2)}: ${clip(change.text, CHANGE_WORDS)}.`,
     remedy && `What to do: ${remedy}`,
-  ].filter((sentence) => typeof sentence === 'string')
-  const room = isPage ? PAGE_WORDS_MAX - countWords(rest.join(' ')) : Number.POSITIVE_INFINITY
+  ]
   const doubt = seenFrom.length > 0 ? `, seen from ${formatFirst(seenFrom, 3)} only` : ''
-  const compose = (named: number): string => {
-    const unserved = distinct(
-      problems.flatMap(({ kind, impact }) =>
-        kind === 'site_down' && impact!.kind === 'no_address' ? impact!.clients : [],
-      ),
-    )
-    const also = others.map((some) => describeGroup(some, named, context, true))
-    const lacking = unserved.length === 0 ? '' : `no healthy address for ${formatFirst(unserved, named)}; `
-    return `${label}${doubt}: ${lacking}${describeGroup(own!, named, context, false)}.${also.length === 0 ? '' : ` Also: ${formatFirst(also, Math.max(2, named))}.`}`
+  const unserved = distinct(
+    problems.flatMap(({ kind, impact }) =>
+      kind === 'site_down' && impact!.kind === 'no_address' ? impact!.clients : [],
+    ),
+  )
+  const lead = (named: number): string =>
+    `${label}${doubt}: ${unserved.length === 0 ? '' : `no healthy address for ${formatFirst(unserved, named)}; `}${describeGroup(own!, named, context, false)}.`
+  const also = (
+    named: number,
+    describe = (some: readonly Problem[]) => describeGroup(some, named, context, true),
+  ): string | false => others.length > 0 && `Also: ${formatFirst(others.map(describe), Math.max(2, named))}.`
+  for (const named of [5, 3, 2, 1]) {
+    const text = join(lead(named), also(named), ...users, ...rest)
+    if (!isPage || countWords(text) <= PAGE_WORDS_MAX) return text
   }
-  const named = [5, 3, 2].find((count) => countWords(compose(count)) <= room) ?? 1
-  return [clip(compose(named), room), ...rest].join(' ')
+  // The sites that share the page get no other, so their names stay.
+  const end = join(
+    also(1, ([first]) => clip(titleOf(first!.subject, context), 2)),
+    ...rest,
+  )
+  return join(clip(lead(1), PAGE_WORDS_MAX - countWords(end)), end)
+}
+
+function isSuspect([first]: readonly Problem[]): boolean {
+  return first!.kind === 'unreliable'
+}
+
+function join(...sentences: readonly (string | false | undefined)[]): string {
+  return sentences.filter(Boolean).join(' ')
 }
 
 /** `named` is the most items of a list. A group that only shares a page `isBrief`. */
@@ -110,9 +139,13 @@ function describeGroup(problems: readonly Problem[], named: number, context: Tex
   }
 }
 
-/** The open incident of some problems, with only those of their services that still fail. */
-function findFailing(problems: readonly Problem[], { incidents }: TextContext): Incident | undefined {
-  const incident = incidents(problems[0]!.subject)
+/** The open incident of a site, with only those services of some problems that still fail there. */
+function findFailing(
+  problems: readonly Problem[],
+  { incidents }: TextContext,
+  site = problems[0]!.subject,
+): Incident | undefined {
+  const incident = incidents(site)
   const byName = new Map(incident?.upAt === undefined ? incident?.services.map((hurt) => [hurt.service, hurt]) : [])
   const services = servicesOf(problems)
     .flatMap((service) => byName.get(service) ?? [])
@@ -120,19 +153,22 @@ function findFailing(problems: readonly Problem[], { incidents }: TextContext): 
   return services.length === 0 ? undefined : { ...incident!, services }
 }
 
-function describeUsers(problems: readonly Problem[], context: TextContext): readonly (string | false)[] {
+/** Where users are is said only if they have a healthy address, and at a site that has not failed too. */
+function describeUsers(
+  problems: readonly Problem[],
+  isServed: boolean,
+  context: TextContext,
+): readonly (string | false)[] {
   const incident = findFailing(problems, context)
-  if (incident === undefined) return ['Its users stay at a later tier.']
+  if (incident === undefined) return [isServed && 'Its users stay at the standby.']
   const places = distinct(incident.services.flatMap(({ moved }) => moved?.flatMap(({ to }) => to ?? []) ?? []))
+  const titles = places.flatMap((site) => (findFailing(problems, context, site) ? [] : titleOf(site, context)))
   const names = new Set(servicesOf(problems))
   return [
-    problems.every(({ impact }) => impact!.isIdle)
-      ? 'It had no users.'
-      : places.length > 0 &&
-        `Its users get ${formatFirst(
-          places.map((site) => titleOf(site, context)),
-          2,
-        )}.`,
+    isServed &&
+      (problems.every(({ impact }) => impact!.isIdle)
+        ? 'It had no users.'
+        : titles.length > 0 && `Its users now go to ${formatFirst(titles, 2)}.`),
     context.respondsWithErrors(incident, (service) => names.has(service)) &&
       'Connected clients stay there, and get errors.',
   ]

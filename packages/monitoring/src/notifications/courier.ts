@@ -1,34 +1,9 @@
-import type { NotifyTarget } from '@windrose/config'
 import { NotificationRefused, type Server } from '@windrose/core'
-import type { Incident } from '../incidents/incident.ts'
 import type { RecordedPage } from '../incidents/records/record.ts'
-import type { Group } from '../problems/problem-keys.ts'
-import { type Background, composeNotification, type Draft } from './compose-notification.ts'
+import { type Background, composeNotification, type Delivery, type Draft } from './compose-notification.ts'
 import { receiverFormatOf } from './formats/formats.ts'
 import type { NotificationLog } from './notification-log.ts'
-import type { OpenGroup, Update } from './open-group.ts'
 import { formatNotifyTarget, formatReceiver, type Receivers } from './receivers/receivers.ts'
-import type { Retries } from './retries.ts'
-import type { TrackedProblem } from './tracked-problems.ts'
-
-/** A notification that is due for one receiver. */
-export interface Delivery {
-  /** `end` resolves the whole group, and `resolve` only the updates that are `ending`. */
-  readonly purpose: 'news' | 'repeat' | 'resolve' | 'end'
-  readonly target: NotifyTarget
-  readonly group: Group
-  readonly open: OpenGroup
-  readonly retries: Retries
-  /** Those of the group come first. The others share its page. */
-  readonly news: readonly TrackedProblem[]
-  readonly isTicket?: boolean
-  readonly seenFrom: readonly string[]
-  /** The updates for which this server sees a reason. */
-  readonly repeated: readonly Update[]
-  readonly ending: readonly Update[]
-  /** The latest incident of a site, as far as it concerns the receiver. */
-  readonly incidents: (site: string) => Incident | undefined
-}
 
 /** The functions through which the notifier reads other features, and reports to them. */
 export interface Reporting extends Background {

@@ -1,6 +1,6 @@
+import { problemKey } from '@windrose/fleet'
 import { passTogether, TestServer } from '../../../fleet/src/testing/fleet.ts'
 import { SharedMemory } from '../../../store/src/testing/memory-store.ts'
-import { problemKey } from '../problems/problem-keys.ts'
 import { Evidence } from './evidence.ts'
 
 async function watching(...states) {

@@ -1,11 +1,11 @@
-import type { Fleet, Problem } from '@windrose/fleet'
+import { type Fleet, type Problem, problemKey, unreliableKey } from '@windrose/fleet'
 import { isAlive, isUpState, TargetState } from '@windrose/health'
 import { healthOf, isNeverUp } from '@windrose/steering'
-import { Memo, maxOf, minOf } from '@windrose/system'
+import { maxOf, minOf } from '@windrose/system'
 import { findEvidence, findIsolatedPlaces, type IncidentEvidence, incidentEndpoints } from '../incidents/evidence.ts'
 import type { Incident } from '../incidents/incident.ts'
 import { endpointsAt } from '../incidents/inputs/avoided-pools.ts'
-import { type Group, ONLY_KEY, problemKey, unreliableKey } from '../problems/problem-keys.ts'
+import { type Group, isAlarm, ONLY_KEY } from './groups.ts'
 import { describeSender, type Sender } from './sender.ts'
 
 /** How far this server believes in some new problems. */
@@ -24,6 +24,9 @@ export class Evidence {
   /** The first evidence of each open incident, by its id. */
   #first: ReadonlyMap<string, IncidentEvidence | undefined> = new Map()
 
+  /** By site, for one poll. */
+  readonly #unrepaired = new Map<string, ReadonlySet<string>>()
+
   /** `server` is the name of this one: `vantage/name`. */
   constructor(fleet: Fleet, server: string) {
     this.#fleet = fleet
@@ -36,6 +39,7 @@ export class Evidence {
     this.#first = new Map(
       open.map((incident) => [incident.id, this.#first.get(incident.id) ?? findEvidence(this.#fleet, incident)]),
     )
+    this.#unrepaired.clear()
     return describeSender(this.#fleet, this.#server)
   }
 
@@ -45,7 +49,7 @@ export class Evidence {
     const { kind } = news[0]!
     const seenFrom = findIsolatedPlaces(fleet)
     // The alarm has waited already, and no doubt may add to that.
-    if (kind === 'answers_failing' || kind === 'requests_failing') return { sureAt: 0, seenFrom }
+    if (isAlarm({ kind })) return { sureAt: 0, seenFrom }
     if (kind !== 'site_down') return { sureAt: kind === 'cut_off' ? 0 : contact.lastCut.to + recoveryMs, seenFrom }
     const first = incident && this.#first.get(incident.id)
     const believe = (evidence: IncidentEvidence | undefined, notBefore = 0): Belief => ({
@@ -101,7 +105,7 @@ export class Evidence {
   /** The ids that the problems of those pools of a site may have which this server does not see up. */
   #listUnrepaired(site: string, services: Fleet['endpointIndex']['configuration']['services']): ReadonlySet<string> {
     const { verdicts } = this.#fleet
-    return UNREPAIRED.of(this.#first, [site], () => {
+    return this.#unrepaired.getOrInsertComputed(site, () => {
       const keys = services.flatMap((service) => {
         const pool = endpointsAt(service, site) ?? []
         if (pool.some((endpoint) => verdicts.unreliable.avoidedFor(endpoint) !== undefined))
@@ -127,6 +131,5 @@ export function hasNoAddress(problems: readonly Problem[]): boolean {
   return problems.some(({ impact }) => impact?.kind === 'no_address')
 }
 
-const UNREPAIRED = new Memo<ReadonlySet<string>>()
 /** A rollout that has removed the last healthy endpoints is usually undone by then. */
 const UNDO_MS = 15_000

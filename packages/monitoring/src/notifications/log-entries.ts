@@ -1,6 +1,6 @@
 import { fieldsOf, guardOf } from '@windrose/fleet'
 import * as z from 'zod'
-import { ONLY_KEY } from '../problems/problem-keys.ts'
+import { ONLY_KEY } from './groups.ts'
 
 /** The notification log, by receiver and group. Stores and the state file have it under the name `told`. */
 export type LogEntries = Readonly<Record<string, LogEntry>>
@@ -37,6 +37,8 @@ const ENTRY = z.object({
   /** The updates of a `site_down` that were tickets. Alertmanager must get each with the same labels again. */
   tickets: z.array(z.int()).optional(),
   alerts: z.array(UPDATE).optional(),
+  /** Only in an attempt, as in its update. */
+  noAddress: z.boolean().optional(),
   /** This server has sent it, and still has the disk with the verdicts of that time. It does not count in the entries of others. */
   isOwn: z.boolean().optional(),
 })

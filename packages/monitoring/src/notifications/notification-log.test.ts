@@ -138,3 +138,34 @@ test('a server is retrying only until another one has delivered the notice', asy
     expect(world.notifiers.get('ns1').isRetrying(PAGERDUTY)).toBe(isRetrying)
   }
 })
+
+test('the alerts that 0.8.0 has left open keep their keys, page nobody again, and are resolved', async () => {
+  world.otherTargets = [ALERTMANAGER]
+  const alerts = [
+    { update: 0, harms: 'fZMe8Jvy tJr9HQHI', text: 'New: site fra is down for web' },
+    { update: 1, harms: 'C28uU5md DYI78vi_', text: 'New: site fra is down for api' },
+  ]
+  const pages = [{ update: 1, at: world.time, own: 'C28uU5md DYI78vi_', claims: 'abcdefgh' }]
+  const entry = {
+    status: 'down',
+    at: world.time,
+    id: 'fra-1',
+    services: 2,
+    update: 1,
+    harms: 'fZMe8Jvy tJr9HQHI C28uU5md DYI78vi_',
+    alerts,
+    pages,
+  }
+  world.sent.set('old', { [KEY]: entry, [`${receiverName(ALERTMANAGER)}/fra`]: entry })
+  world.down()
+  world.worsen('api')
+  await world.pass(100)
+  world.up()
+  await world.pass(10)
+  expect(world.events.map(({ event_action, dedup_key }) => `${event_action} ${dedup_key}`)).toEqual([
+    'resolve windrose-eb2a6ab3a45130807c41436593a4f675-0',
+    'resolve windrose-eb2a6ab3a45130807c41436593a4f675-1',
+  ])
+  const labels = world.alerts.map(({ labels, endsAt }) => `${labels.update} ${endsAt !== undefined}`)
+  expect([...new Set(labels)]).toEqual(['undefined false', '1 false', 'undefined true', '1 true'])
+})

@@ -51,9 +51,13 @@ export class NotificationLog extends Value<LogEntries> {
   }
 
   /** Records a "down" that a receiver may have got. A few of its problems are enough to tell when it is over. */
-  addAttempt(key: string, { id, since, tickets }: Omit<LogEntry, 'at'>, { update, harms }: OpenUpdate): void {
+  addAttempt(
+    key: string,
+    { id, since, tickets }: Omit<LogEntry, 'at'>,
+    { update, harms, noAddress }: OpenUpdate,
+  ): void {
     const few = harms.split(' ', ATTEMPTED_MAX).join(' ')
-    this.#add([[attemptKey(key, update), { status: 'down', id, since, tickets, update, harms: few }]])
+    this.#add([[attemptKey(key, update), { status: 'down', id, since, tickets, update, noAddress, harms: few }]])
   }
 
   /** The attempts that are not resolved. */

@@ -1,6 +1,6 @@
 import assert from 'node:assert'
+import { problemKey } from '@windrose/fleet'
 import fc from 'fast-check'
-import { problemKey } from '../problems/problem-keys.ts'
 import { ALERTMANAGER, failed, HOOK, problemOf, SECOND, World } from '../testing/paging-world.ts'
 import { Firing } from './firing.ts'
 import { readLogEntries } from './log-entries.ts'

@@ -1,8 +1,8 @@
 import { KINDS } from '@windrose/api'
 import type { Incident } from '../incidents/incident.ts'
-import { type Group, readGroup } from '../problems/problem-keys.ts'
 import type { Evidence } from './evidence.ts'
 import { ABANDONED_MS } from './firing.ts'
+import { type Group, readGroup } from './groups.ts'
 import { type LogEntry, type OpenUpdate, readIds, UPDATES_MAX, updatesOf, writeIds } from './log-entries.ts'
 import type { NotificationLog } from './notification-log.ts'
 import type { Sender } from './sender.ts'
@@ -34,9 +34,10 @@ export class OpenGroup {
       ...update,
       problems: readIds(update.harms, name).map((id) => tracked.get(id, now)),
     })
-    this.accepted = this.sent === undefined ? [] : updatesOf(this.sent).map(read)
-    this.attempted = this.attempts.flatMap(({ update = 0, harms = '' }) =>
-      this.accepted.some((known) => known.update === update) ? [] : read({ update, harms }),
+    this.accepted =
+      this.sent === undefined ? [] : updatesOf(this.sent).map((update) => read({ at: last!.at, ...update }))
+    this.attempted = this.attempts.flatMap(({ update = 0, harms = '', noAddress }) =>
+      this.accepted.some((known) => known.update === update) ? [] : read({ update, harms, noAddress }),
     )
   }
 

@@ -1,15 +1,16 @@
 import { KINDS } from '@windrose/api'
 import { type Configuration, type NotifyTarget, receivesService } from '@windrose/config'
-import type { Server } from '@windrose/core'
+import type { Server, ServiceChoice } from '@windrose/core'
 import { lacksContact, type Problem } from '@windrose/fleet'
-import { maxOf } from '@windrose/system'
+import { Memo, maxOf } from '@windrose/system'
 import type { Incident } from '../incidents/incident.ts'
 import { limitIncident } from '../incidents/limit-incident.ts'
-import { type Group, groupOf, readGroup } from '../problems/problem-keys.ts'
-import type { Courier, Delivery } from './courier.ts'
+import type { Delivery } from './compose-notification.ts'
+import type { Courier } from './courier.ts'
 import { type Belief, type Evidence, hasNoAddress } from './evidence.ts'
 import type { Firing } from './firing.ts'
 import { receiverFormatOf } from './formats/formats.ts'
+import { type Group, groupOf, isAlarm, readGroup } from './groups.ts'
 import { writeIds } from './log-entries.ts'
 import type { NotificationLog } from './notification-log.ts'
 import { endOf, OpenGroup, type Update } from './open-group.ts'
@@ -44,8 +45,8 @@ interface Moment {
 interface Pending {
   readonly group: Group
   readonly open: OpenGroup
-  /** The incident of a site, as far as it concerns the receiver. */
-  readonly incident: Incident | undefined
+  /** The open incident of a site, as far as it concerns the receiver. */
+  readonly ongoing: Incident | undefined
   /** The news that has lasted for the delay of its kind. */
   readonly due: readonly TrackedProblem[]
   readonly belief: Belief
@@ -86,13 +87,13 @@ export class Outbox {
       isPerson: (target.pageAfterMs ?? 0) > 0,
       // The alarm of a server that hears no other has a subject. It must not rely on what the others may resolve meanwhile.
       isReliable: (key: string, { kind, subject }: Problem) =>
-        !ALARMS.includes(kind) ||
+        !isAlarm({ kind }) ||
         subject === '' ||
         sender.aloneMs < ALONE_MS ||
         !(key.endsWith(':') || log.isOpenElsewhere(key)),
     }
     const told = new Map([...opened.values()].flatMap((open) => open.listTold()))
-    const news = Map.groupBy(this.#tracked.compare(present, told, audience, sender.now), ({ news }) =>
+    const news = Map.groupBy(this.#tracked.compare(present, told, audience, sender.now, moment.timeMs), ({ news }) =>
       groupOf(news[0]!),
     )
     const seen: [string, string][] = []
@@ -102,12 +103,12 @@ export class Outbox {
       const elsewhere = firing.findElsewhere(open.key, name)
       const held = open.review(elsewhere, evidence, moment)
       const incident = group.kind === 'site_down' ? viewIncident(target, name, open, moment) : undefined
-      const isOngoing = incident !== undefined && incident.upAt === undefined
+      const ongoing = incident?.upAt === undefined ? incident : undefined
       const due = findDue(group, news.get(name) ?? [], moment)
       const ids = [...held, ...due].map(({ id }) => id)
-      if (ids.length > 0 || isOngoing) seen.push([open.key, writeIds(ids, name)])
-      const belief = due.length === 0 ? SURE : evidence.weigh(recordsOf(due), isOngoing ? incident : undefined, sender)
-      return { group, open, incident, due, belief, firesElsewhere: elsewhere !== undefined }
+      if (ids.length > 0 || ongoing) seen.push([open.key, writeIds(ids, name)])
+      const belief = due.length === 0 ? SURE : evidence.weigh(recordsOf(due), ongoing, sender)
+      return { group, open, ongoing, due, belief, firesElsewhere: elsewhere !== undefined }
     })
     const sending = this.#retries.entries().filter(([, { isSending }]) => isSending)
     this.#retries = new Map([
@@ -121,7 +122,7 @@ export class Outbox {
 
   #stepGroup(target: NotifyTarget, pending: Pending, groups: readonly Pending[], moment: Moment): void {
     const { server, log, firing, courier, evidence } = this.#shared
-    const { group, open, incident, due, belief, firesElsewhere } = pending
+    const { group, open, ongoing, due, belief, firesElsewhere } = pending
     const { now, contact, rank, vantage, isOnlyServer, isInMinority } = moment.sender
     const { keepsAlerts, mergesAlerts, repeatMs } = receiverFormatOf(target)
     const retries = this.#retries.get(open.name)!
@@ -131,7 +132,6 @@ export class Outbox {
     const mayJudge = isAboutSender || !(lacksContact(contact) || contact.awaitsPeers)
     const turnMs = mergesAlerts || isAboutSender ? 0 : rank * RANK_MS
 
-    const isOngoing = incident !== undefined && incident.upAt === undefined
     // The majority that a server does not hear may not reach its site either, and relies on the page of that site.
     const mayLookDown = isInMinority && !isOnlyServer && group.kind === 'site_down' && group.subject === vantage
     const lasting = open.updates.filter(({ problems }) => endOf(problems) > now)
@@ -140,7 +140,7 @@ export class Outbox {
       open.last !== undefined &&
       lasting.length === 0 &&
       due.length === 0 &&
-      !isOngoing &&
+      ongoing === undefined &&
       !firesElsewhere &&
       !mayLookDown
     retries.follow(isOver, due, open, now)
@@ -148,7 +148,7 @@ export class Outbox {
     const deliver = (more: Pick<Delivery, 'purpose'> & Partial<Delivery>): void => {
       const isHere = ({ problems }: Update): boolean => problems.some((problem) => problem.isFiring(now))
       // A server repeats only what it agrees with: otherwise it would fire the alert that another has just ended.
-      const repeated = open.accepted.filter((update) => isHere(update) || (isOngoing && !open.accepted.some(isHere)))
+      const repeated = open.accepted.filter((update) => isHere(update) || (ongoing && !open.accepted.some(isHere)))
       const incidents = (site: string): Incident | undefined => viewIncident(target, site, open, moment)
       if (more.purpose !== 'repeat' || repeated.length > 0)
         courier.deliver({
@@ -216,7 +216,7 @@ export class Outbox {
       const isDoubted = own.length > 0 && KINDS[group.kind].severity === 'page'
       deliver({
         purpose: 'repeat',
-        seenFrom: isDoubted ? evidence.weigh(own, isOngoing ? incident : undefined, moment.sender).seenFrom : [],
+        seenFrom: isDoubted ? evidence.weigh(own, ongoing, moment.sender).seenFrom : [],
       })
     }
   }
@@ -224,7 +224,7 @@ export class Outbox {
   /** Whether the news of a group has waited long enough, but for the turns of the other servers. */
   #isReady(
     target: NotifyTarget,
-    { group, open, incident, due, belief }: Pending,
+    { group, open, ongoing, due, belief }: Pending,
     groups: readonly Pending[],
     { sender: { now } }: Moment,
   ): boolean {
@@ -232,10 +232,10 @@ export class Outbox {
     if (due.some(({ isSending }) => isSending)) return false
     const dueMs = maxOf(due.map((problem) => problem.dueMs))
     const hasMoves =
-      group.kind !== 'site_down' ||
-      (incident?.upAt === undefined &&
-        incident?.services.every(({ moved, now }) => moved !== undefined || now === 'over'))
-    const isSure = now >= Math.max(belief.sureAt, lastToldAt(open) + UPDATE_MS) && (hasMoves || dueMs >= MOVES_MS)
+      group.kind !== 'site_down' || ongoing?.services.every(({ moved, now }) => moved !== undefined || now === 'over')
+    const isWorse = hasNoAddress(records) && !open.accepted.some(({ noAddress }) => noAddress)
+    const isSure =
+      now >= Math.max(belief.sureAt, isWorse ? 0 : lastToldAt(open) + UPDATE_MS) && (hasMoves || dueMs >= MOVES_MS)
     if (!isSure && dueMs < DEADLINE_MS) return false
     const pageAfterMs = pageAfterOf(target, group)
     // A wait for failback lasts until a person acts, however soon the pool recovers.
@@ -255,7 +255,6 @@ export class Outbox {
 }
 
 const SURE: Belief = { sureAt: 0, seenFrom: [] }
-const ALARMS: readonly string[] = ['answers_failing', 'requests_failing']
 
 function recordsOf(problems: readonly TrackedProblem[]): readonly Problem[] {
   return problems.flatMap(({ news }) => news)
@@ -274,9 +273,19 @@ function receives(
 ): boolean {
   if (KINDS[kind].sentTo === 'tickets' && target.problems !== 'ticket') return false
   if (!hasScope(target)) return true
-  if (services !== undefined) return services.some((service) => receivesService(target, service, configuration))
+  if (services !== undefined) return services.some(choiceOf(target, configuration))
   return team === undefined ? configuration.notify.every(hasScope) : team === target.team
 }
+
+/** Tells the services of a receiver. Each poll asks for thousands, and `limitIncident` keeps its result while it gets the same function. */
+function choiceOf(target: NotifyTarget, configuration: Configuration): ServiceChoice {
+  return CHOICES.of(target, [configuration], () => {
+    const known = new Map<string, boolean>()
+    return (service) => known.getOrInsertComputed(service, () => receivesService(target, service, configuration))
+  })
+}
+
+const CHOICES = new Memo<ServiceChoice>()
 
 /** A service may leave a team during its outage, and the team must still hear of the end. */
 function viewIncident(
@@ -287,8 +296,10 @@ function viewIncident(
 ): Incident | undefined {
   const incident = incidents.get(site)
   if (incident === undefined || !hasScope(target)) return incident
-  const told = new Set(updates.flatMap(({ problems }) => problems.map(({ records }) => records[0]?.impact?.service)))
-  return limitIncident((service) => told.has(service) || receivesService(target, service, configuration), incident)
+  const isOwn = choiceOf(target, configuration)
+  const told = updates.flatMap(({ problems }) => problems.flatMap(({ records }) => records[0]?.impact?.service ?? []))
+  const former = new Set(told.filter((service) => !isOwn(service)))
+  return limitIncident(former.size === 0 ? isOwn : (service) => isOwn(service) || former.has(service), incident)
 }
 
 /**
@@ -309,8 +320,8 @@ function findDue(
 }
 
 /** For how many milliseconds a problem of this kind must have lasted. The alarms have timers of their own. */
-function pageAfterOf({ pageAfterMs = 0 }: NotifyTarget, { kind }: Group): number {
-  return kind === 'site_down' || kind === 'pool_unreliable' ? pageAfterMs : 0
+function pageAfterOf({ pageAfterMs = 0 }: NotifyTarget, group: Group): number {
+  return isShared(group) ? pageAfterMs : 0
 }
 
 function isShared({ kind }: Group): boolean {
@@ -327,7 +338,7 @@ function findSharing(
   groups: readonly Pending[],
   now: number,
 ): readonly TrackedProblem[] {
-  if (!target.pageAfterMs || !(isShared(own.group) || ALARMS.includes(own.group.kind))) return []
+  if (!target.pageAfterMs || !(isShared(own.group) || isAlarm(own.group))) return []
   const isWorst = hasNoAddress(recordsOf(own.due))
   const hasErrors = isWorst || own.group.kind !== 'site_down' || own.due.some(({ times }) => times > 0)
   const joins = ({ group, due, belief }: Pending): boolean =>

@@ -459,3 +459,39 @@ test('a service that a flapping page has named gets a new page when it fails for
   await world.pass(1000)
   expect(messages()).toEqual(['down page fra', 'up page fra', 'down page fra', 'down page fra'])
 })
+
+test('a service whose pool a page has only named is paged soon after that page has ended', async () => {
+  find('unreliable', 'shop')
+  find('requests_failing', 'web')
+  await world.pass(60)
+  find('requests_failing', 'shop')
+  await world.pass(60)
+  world.problems = world.problems.filter(({ about }) => about.services[0] === 'shop')
+  await world.pass(18)
+  expect(messages()).toEqual(['down page requests_failing', 'up page requests_failing', 'down page requests_failing'])
+})
+
+test('an old page about an unreliable pool does not hide its death just after a restart', async () => {
+  find('pool_unreliable', 'web')
+  await world.pass(2000)
+  for (const name of world.alive) world.notifiers.set(name, world.start(name))
+  await world.pass(10)
+  fail('fra')
+  await world.pass(20)
+  expect(messages()).toEqual(['down page pool_unreliable', 'down page fra'])
+})
+
+test('a service that has paged and fails briefly beside a flapping page of its site is no news, unless it stays down', async () => {
+  fail('fra', 'pay')
+  await blink(40, 'fra')
+  await world.pass(60)
+  await blink(40, 'fra')
+  for (const seconds of [30, 30, 70]) {
+    await world.pass(30)
+    expect(messages()).toEqual(['down page fra', 'up page fra', 'down page fra'])
+    fail('fra', 'pay')
+    await world.pass(seconds)
+    repair('fra')
+  }
+  expect(messages()).toHaveLength(4)
+})

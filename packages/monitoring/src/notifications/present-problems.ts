@@ -1,11 +1,20 @@
 import { KINDS, NOTE_KINDS } from '@windrose/api'
-import { type Fleet, isInMinority, type Problem, SELF, THIS_SERVER, votingMs } from '@windrose/fleet'
+import {
+  type Fleet,
+  isInMinority,
+  type Problem,
+  problemKey,
+  SELF,
+  THIS_SERVER,
+  unreliableKey,
+  votingMs,
+} from '@windrose/fleet'
 import { minOf, SILENCE_MS } from '@windrose/system'
 import { parsePoolId } from '@windrose/text'
 import type { Incident } from '../incidents/incident.ts'
-import { Failbacks } from '../problems/failbacks.ts'
-import { problemsOf } from '../problems/incident-problems.ts'
-import { problemKey, unreliableKey } from '../problems/problem-keys.ts'
+import { problemsOf } from '../incidents/incident-problems.ts'
+import { Failbacks } from './failbacks.ts'
+import { isAlarm } from './groups.ts'
 import { findPlannedWork, type Listener } from './planned-work.ts'
 
 /** Collects the problems of all detectors, as this server may send them. */
@@ -46,8 +55,7 @@ export class PresentProblems {
     const { problems, contact } = this.#fleet
     const planned: ReadonlySet<Problem> = findPlannedWork(this.#fleet, this.#listeners())
     const keyOfPool = this.#keysOfUnreliable()
-    const isSent = ({ kind }: Problem): boolean =>
-      KINDS[kind].sentTo !== 'none' && kind !== 'answers_failing' && kind !== 'requests_failing'
+    const isSent = ({ kind }: Problem): boolean => KINDS[kind].sentTo !== 'none' && !isAlarm({ kind })
     const found: Problem[] = [...problems.all.filter(isSent), ...problems.listNotes('sent', SENT_NOTES)]
     // One endpoint that answers again ends a cut, and the control servers may still contradict that.
     if (votingMs(contact, SELF) < SILENCE_MS)

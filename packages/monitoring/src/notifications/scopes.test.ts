@@ -1,4 +1,4 @@
-import { ALERTMANAGER, HOOK, World } from '../testing/paging-world.ts'
+import { ALERTMANAGER, HOOK, problemOf, World } from '../testing/paging-world.ts'
 import { receiverName } from './receivers/receivers.ts'
 
 let world: World
@@ -66,4 +66,14 @@ test('teams that share an Alertmanager get alerts of their own', async () => {
   await world.pass(10)
   expect(new Set(world.posted.map(({ labels }) => labels.team))).toEqual(new Set(['shop', 'mail']))
   expect(receiverName(world.target)).not.toBe(receiverName(world.otherTargets[0]))
+})
+
+test("a team's page about an unreliable pool ends with that pool, although another team's is still unreliable", async () => {
+  const unreliable = (service) =>
+    problemOf('pool_unreliable', service, { impact: { kind: 'partial', service, clients: service, key: 'fra' } })
+  world.problems = ['cart', 'web'].map(unreliable)
+  await world.pass(60)
+  world.problems = [unreliable('web')]
+  await world.pass(4)
+  expect(world.received).toEqual(['ns1: pool_unreliable down', 'ns1: pool_unreliable up'])
 })

@@ -1,6 +1,5 @@
 import { KINDS } from '@windrose/api'
-import type { Problem } from '@windrose/fleet'
-import { Inhibitor, SOON_MS } from '../problems/inhibitions.ts'
+import { Inhibitor, type Problem, RETURN_MS, SOON_MS } from '@windrose/fleet'
 
 /** What the notification log says of one problem. */
 export interface Told {
@@ -48,6 +47,14 @@ export class TrackedProblem {
     return this.heldSince !== undefined || (this.told?.isFlapping === true && now - this.heldAt < FLAPPING_MS)
   }
 
+  /** Pools of several teams may share an id. A service that leaves a team during its outage still counts, also after a restart. */
+  choose(records: readonly Problem[] | undefined, receives: Audience['receives']): readonly Problem[] | undefined {
+    if (records === undefined || records.every(receives)) return records
+    const known = new Set(this.records.map(({ impact }) => impact?.service))
+    const own = records.filter((record) => receives(record) || known.has(record.impact?.service))
+    return own.length > 0 ? own : known.size === 0 ? records : undefined
+  }
+
   see(records: readonly Problem[] | undefined, told: Told | undefined, now: number): void {
     this.heldSince = records && (this.heldSince ?? now)
     if (records !== undefined) Object.assign(this, { records, heldAt: now, goneSince: undefined })
@@ -86,19 +93,20 @@ export class TrackedProblems {
     return this.#byId.getOrInsertComputed(id, () => new TrackedProblem(id, now))
   }
 
-  /** Both maps are by id. Returns the problems that are news. */
+  /** Both maps are by id. `timeMs` is `now` in epoch milliseconds. Returns the problems that are news. */
   compare(
     present: ReadonlyMap<string, readonly Problem[]>,
     told: ReadonlyMap<string, Told>,
     audience: Audience,
     now: number,
+    timeMs: number,
   ): readonly TrackedProblem[] {
     const { receives, isPerson, isReliable } = audience
     for (const id of told.keys()) this.get(id, now)
     for (const [id, records] of present)
       if (records.some((record) => !record.isDormant && receives(record))) this.get(id, now)
     for (const [id, tracked] of this.#byId) {
-      tracked.see(present.get(id), told.get(id), now)
+      tracked.see(tracked.choose(present.get(id), receives), told.get(id), now)
       if (tracked.told === undefined && now - tracked.heldAt >= FLAPPING_MS) this.#byId.delete(id)
     }
     const all = [...this.#byId.values()]
@@ -110,16 +118,16 @@ export class TrackedProblems {
       ),
     )
     const isInhibited = (target: TrackedProblem, problem: Problem): boolean =>
-      inhibitor.inhibits(problem, ({ tracked: source }, { isBrief, isForPeople }) => {
-        const { key, isTicket } = source.firedAs!
+      inhibitor.inhibits(problem, ({ tracked: source }, { isBrief, isForPeople, isForReturns }) => {
+        const { key, at, isTicket } = source.firedAs!
         if (source === target || (isForPeople && !isPerson) || (isTicket && KINDS[problem.kind].severity === 'page'))
           return false
-        const lingerMs = problem.kind === 'requests_failing' ? AVERAGE_MS : LINGER_MS
-        return (
-          now - source.firedAt < lingerMs &&
-          (!isBrief || target.heldSince! - source.toldAt < SOON_MS) &&
-          isReliable(key, problem)
-        )
+        if (isForReturns && (target.times === 0 || now - target.heldSince! >= RETURN_MS)) return false
+        // Of the two clocks, one survives a restart, and the other a wrong time.
+        const afterMs = Math.max(target.heldSince! - source.toldAt, timeMs - (now - target.heldSince!) - at)
+        const lingerMs =
+          problem.kind === 'requests_failing' && source.records[0]!.kind !== 'unreliable' ? AVERAGE_MS : LINGER_MS
+        return now - source.firedAt < lingerMs && (!isBrief || afterMs < SOON_MS) && isReliable(key, problem)
       })
     for (const tracked of all) {
       const isNews = (problem: Problem): boolean =>

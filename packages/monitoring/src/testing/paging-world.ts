@@ -1,11 +1,11 @@
 import type { NotifyTarget } from '@windrose/config'
 import type { Incident } from '../incidents/incident.ts'
+import { problemsOf } from '../incidents/incident-problems.ts'
+import { Failbacks } from '../notifications/failbacks.ts'
 import type { Notification } from '../notifications/formats/format.ts'
 import type { LogEntries } from '../notifications/log-entries.ts'
 import { Notifier } from '../notifications/notifier.ts'
 import { Receivers } from '../notifications/receivers/receivers.ts'
-import { Failbacks } from '../problems/failbacks.ts'
-import { problemsOf } from '../problems/incident-problems.ts'
 
 export const HOOK: NotifyTarget = { kind: 'url', url: 'https://hooks.example.com/secret', format: 'json' }
 export const ALERTMANAGER: NotifyTarget = { ...HOOK, format: 'alertmanager', labels: { team: 'dns' } }
@@ -107,6 +107,7 @@ export class World {
       templates: [],
       teams: this.teams,
       services: [],
+      endpoints: [],
       hosts: [],
     })
     const served = {
@@ -134,6 +135,7 @@ export class World {
         contact: contact(),
         vantage: name,
         rank,
+        aloneMs: 0,
         isOnlyServer: this.isOnlyServer,
         recoveryMs: this.settledAt.get(name) ?? 0,
         isInMinority: this.isInMinority,

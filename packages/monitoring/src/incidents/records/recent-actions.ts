@@ -32,7 +32,9 @@ export class RecentActions {
   /** The last change that has touched one of these services, in the ten minutes before a time. The servers' own holds are no changes. */
   findLast(services: readonly string[], at: number): RecordedAction | undefined {
     const actions = this.addTo([], { downAt: at, upAt: at, services: services.map((service) => ({ service })) })
-    return actions.findLast(({ by, text }) => by !== '' && by !== HOLD_AUTHOR && !text.startsWith(REJECTED))
+    const last = actions.findLast(({ by, text }) => by !== '' && by !== HOLD_AUTHOR && !text.startsWith(REJECTED))
+    // The reason of an override tells why it was made, and would mislead beside its end.
+    return last && { ...last, text: last.text.replace(/^(.+? of \S+ (?:cleared|expired)): .*/s, '$1') }
   }
 
   /** Adds the actions that concern an incident's services: those during it, and those shortly before it, which may be its cause. */

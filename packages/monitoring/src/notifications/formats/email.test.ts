@@ -1,10 +1,10 @@
 import { EMAIL } from './email.ts'
 
 test.each([
-  ['down', 'New York is down for wiki. New: site iad is down for git.', '[windrose ticket] site iad is down for git.'],
+  ['down', 'New: site iad is down for git.', '[windrose ticket] site iad is down for git.'],
   [
     'down',
-    'fra is down. New, seen from ord only: site fra is down.',
+    'New, seen from ord only: site fra is down.',
     '[windrose ticket] New, seen from ord only: site fra is down.',
   ],
   ['up', 'Resolved: site fra is up again. iad is down.', '[windrose resolved] site fra is up again. iad is down.'],

@@ -6,7 +6,7 @@ import type { AddressInfo } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import tls from 'node:tls'
-import { receiverName } from '@windrose/monitoring/notices/receivers/receivers'
+import { receiverName } from '@windrose/monitoring/notifications/receivers/receivers'
 import { createAuthority } from '../../../../agent/src/testing/certificates.ts'
 import { sendHeartbeat, sendNotification } from './send-notification.ts'
 

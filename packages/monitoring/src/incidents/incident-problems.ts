@@ -1,8 +1,7 @@
-import type { Impact, Problem } from '@windrose/fleet'
+import { type Impact, type Problem, problemKey, unreliableKey } from '@windrose/fleet'
 import { minOf } from '@windrose/system'
-import type { HurtService, Incident } from '../incidents/incident.ts'
-import { isOngoing } from '../incidents/periods.ts'
-import { problemKey, unreliableKey } from './problem-keys.ts'
+import type { HurtService, Incident } from './incident.ts'
+import { isOngoing } from './periods.ts'
 
 /** Lists what fails in an incident now, as problems of the kind `site_down`: pools, and clients without an address. */
 export function problemsOf(incident: Incident): readonly Problem[] {

@@ -1,9 +1,8 @@
 import { teamsIn } from '@windrose/config'
-import type { Fleet, FoundProblem, Problem } from '@windrose/fleet'
+import { type Fleet, type FoundProblem, type Problem, problemKey } from '@windrose/fleet'
 import { compileTarget, formatHeldPool, isDrainAfterFall, type Override } from '@windrose/overrides'
 import { isFullDrain, parsePoolId, serviceOfId } from '@windrose/text'
-import { poolProblem } from './incident-problems.ts'
-import { problemKey } from './problem-keys.ts'
+import { poolProblem } from '../incidents/incident-problems.ts'
 
 /** Follows the pools that await failback. Their clients stay at a standby that may take no writes, so each is a problem until a person acts. */
 export class Failbacks {
@@ -24,9 +23,10 @@ export class Failbacks {
     const teamOf = teamsIn(endpointIndex.configuration)
     const drains =
       holds.size === 0 ? [] : overrides.inForce.filter(isByPerson).map(({ target }) => compileTarget(target, teamOf))
-    const waiting = [...holds].filter(
-      ([pool]) => !drains.some((matches) => matches({ ...parsePoolId(pool), endpoint: '' })),
-    )
+    const waiting = [...holds].filter(([pool]) => {
+      const endpoint = { ...parsePoolId(pool), endpoint: '' }
+      return !drains.some((matches) => matches(endpoint))
+    })
     problems.set(
       'awaits_failback',
       waiting.map(([pool]) => describeWait(pool)),
@@ -57,6 +57,7 @@ export class Failbacks {
     this.#outages = outages
     // A pool that has waited since an earlier failure has no clients.
     const isIdle = (problem: Problem): boolean =>
+      problem.impact!.kind !== 'no_address' &&
       !problem.impact!.isUnreliable &&
       problem.since! > (holds.get(poolOf(problem))?.createdAt ?? Number.POSITIVE_INFINITY) + EARLIER_MS
     return [
@@ -77,7 +78,7 @@ function poolOf({ labels }: Problem): string {
 
 function describeWait(pool: string): FoundProblem {
   const service = serviceOfId(pool)
-  const message = `pool ${pool} awaits failback, so its clients stay at a later tier: run "windrose failback ${pool}", or drain the pool`
+  const message = `pool ${pool} awaits failback, so its clients stay at the standby: run "windrose failback ${pool}", or drain the pool`
   return { level: 'warn', subject: pool, service, about: { services: [service] }, labels: { pool: [pool] }, message }
 }
 

@@ -1,6 +1,5 @@
-import { hash } from 'node:crypto'
 import { type AnyKind, isKind, KINDS } from '@windrose/api'
-import type { Impact, Problem } from '@windrose/fleet'
+import { type Problem, problemKey } from '@windrose/fleet'
 
 /** The problems that share their notifications, as the alerts of a group do in Alertmanager. */
 export type Group = Pick<Problem, 'kind' | 'subject'>
@@ -17,6 +16,11 @@ export function readGroup(name: string): Group | undefined {
   return isKind(kind) ? { kind, subject: name.slice(colon + 1) } : undefined
 }
 
+/** Whether the alarm on the answers has found a problem. */
+export function isAlarm({ kind }: Pick<Problem, 'kind'>): boolean {
+  return kind === 'answers_failing' || kind === 'requests_failing'
+}
+
 /** The id of a problem: `KEY@GROUP`. It is the same on all servers. Problems with one id are news only once. */
 export function idOf(problem: Problem): string {
   const { kind, subject, impact } = problem
@@ -26,18 +30,3 @@ export function idOf(problem: Problem): string {
 
 /** The key of the only problem of a group. */
 export const ONLY_KEY = 'problem'
-
-/** The key of a problem within its group. It is short, because the log has thousands. Open alerts have these keys, so they must not change. */
-export function problemKey(subject: string, kind: Impact['kind'], part = ''): string {
-  return hash('sha256', `${subject} ${kind} ${part}`, 'base64url').slice(0, 8)
-}
-
-/**
- * The key of an unreliable pool. The pools of a sick site become unreliable one by one, over minutes. They share a key, so that
- * a receiver is paged once. A pool that comes much later than the first has a cause of its own.
- */
-export function unreliableKey(subject: string, part: string, afterFirstMs: number): string {
-  return problemKey(afterFirstMs < TOGETHER_MS ? '' : subject, 'partial', `unreliable ${part}`)
-}
-
-const TOGETHER_MS = 600_000

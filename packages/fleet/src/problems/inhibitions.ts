@@ -1,5 +1,5 @@
 import type { AnyKind } from '@windrose/api'
-import type { Impact, Problem } from '@windrose/fleet'
+import type { Impact, Problem } from './problems.ts'
 
 /** A kind of problem, or its problems in one state. */
 type Matcher = AnyKind | `${'site_down' | 'isolated'}:${Impact['kind'] | 'unreliable' | 'flapping'}`
@@ -9,11 +9,13 @@ export interface Inhibition {
   readonly sources: readonly Matcher[]
   readonly targets: readonly Matcher[]
   /** What both must have in common. */
-  readonly equal: 'clients' | 'service' | 'pool' | 'zone' | 'address'
+  readonly equal: 'clients' | 'service' | 'pool' | 'site' | 'zone' | 'address'
   /** Whether it holds only for a target that begins within SOON_MS of the source's page. An old page must not hide a new outage. */
   readonly isBrief?: true
   /** Whether it holds only at receivers with `page_after`. A program that acts on notifications needs each of them. */
   readonly isForPeople?: true
+  /** Whether it holds only for a target that has paged lately, and only during the first RETURN_MS of its return. */
+  readonly isForReturns?: true
 }
 
 const LASTING_FAULTS = ['endpoint_stays_down', 'path_broken', 'path_unreliable'] as const
@@ -50,6 +52,13 @@ export const INHIBITIONS: readonly Inhibition[] = [
     isForPeople: true,
   },
   {
+    sources: ['site_down:flapping'],
+    targets: ['site_down:down', 'site_down:partial'],
+    equal: 'site',
+    isForPeople: true,
+    isForReturns: true,
+  },
+  {
     sources: ['site_down'],
     targets: ['isolated:down', 'isolated:partial', 'awaits_failback', ...LASTING_FAULTS],
     equal: 'pool',
@@ -61,6 +70,8 @@ export const INHIBITIONS: readonly Inhibition[] = [
 
 /** The time that `isBrief` allows. */
 export const SOON_MS = 900_000
+/** The time that `isForReturns` allows. */
+export const RETURN_MS = 45_000
 
 /** A problem that may inhibit others. */
 export interface Source {
@@ -106,7 +117,8 @@ function matches(matchers: readonly string[], { problem: { kind, impact }, isFla
   return matchers.includes(kind) || states.some((state) => state && matchers.includes(`${kind}:${state}`))
 }
 
-function valuesOf({ about, labels, impact }: Problem, { equal }: Inhibition): readonly string[] {
+function valuesOf({ subject, about, labels, impact }: Problem, { equal }: Inhibition): readonly string[] {
+  if (equal === 'site') return [subject]
   if (equal === 'clients') return impact?.family === undefined ? [] : [`${impact.service} ${impact.family}`]
   return (equal === 'service' ? about.services : equal === 'zone' ? about.zones : labels?.[equal]) ?? []
 }
