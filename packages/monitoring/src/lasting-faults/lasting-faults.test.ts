@@ -197,7 +197,7 @@ test(
     const next = startAgain({ ...server, host: { ...server.host, clock: fleet.clock } })
     next.lifecycle.run()
     await pass(1)
-    const { tickets } = next.notes
+    const tickets = next.fleet.problems.listNotes('sent')
     await next.lifecycle.stop()
     expect(tickets).toMatchObject([{ subject: 'web/fra/192.0.2.1 from sin', isDormant: false }])
   },

@@ -130,7 +130,10 @@ function describeGroup(problems: readonly Problem[], named: number, context: Tex
       // One machine may serve a thousand services, and is named once.
       const byMessage = Map.groupBy(problems, (problem) => problem.message)
       const texts = KINDS[kind].togetherMs
-        ? [...byMessage].map(([text, same]) => `${formatFirst(servicesOf(same), named)}: ${text}`)
+        ? [...byMessage].map(
+            ([text, same]) =>
+              `${servicesOf(same).length === 1 ? 'service' : 'services'} ${formatFirst(servicesOf(same), named)}: ${text}`,
+          )
         : messages
       return [...texts.slice(0, named), ...(texts.length > named ? [`and ${texts.length - named} more`] : [])].join(
         '; ',
