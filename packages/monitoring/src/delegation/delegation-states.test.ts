@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto'
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { formatName, queryMessage, ROOT, readMasterFile, readName } from '@windrose/dns'
+import { Inhibitor } from '@windrose/fleet'
 import { CONFIG, openFixture, startAgain, ZONE } from '@windrose/server/testing/server'
 import { TestClock } from '../../../system/src/testing/test-clock.ts'
 
@@ -85,9 +86,10 @@ describe('A10', () => {
 test.each([
   ['check_ds', '++ bb'],
   ['check_delegation', '++ --'],
-])('with %s, the problem of the delegation stays beside the page, as a symptom', async (key, phases) => {
+])('with %s, the problem of the delegation stays beside the page, which inhibits it', async (key, phases) => {
   expect(await play(phases, key)).toBe('01')
-  expect(ofKind('delegation')).toMatchObject([{ level: 'error', isDormant: true }])
+  expect(ofKind('delegation')).toMatchObject([{ level: 'error' }])
+  expect(isInhibited(server, ofKind('delegation')[0])).toBe(true)
 })
 
 test('a fleet that is not delegated yet sends no ticket, and notices its delegation within a minute', async () => {
@@ -153,3 +155,7 @@ test.each([
   await clock.advance(60_000)
   expect(ofKind('zone_unresolvable')).toHaveLength(count)
 })
+
+function isInhibited({ fleet }, target) {
+  return new Inhibitor(fleet.problems.all.map((problem) => ({ problem }))).inhibits(target)
+}

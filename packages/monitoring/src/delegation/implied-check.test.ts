@@ -2,6 +2,7 @@ import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { KINDS } from '@windrose/api'
 import { formatName, queryMessage, Rcode, ROOT, Rtype, readMasterFile } from '@windrose/dns'
+import { Inhibitor } from '@windrose/fleet'
 import { CONFIG, openFixture, startAgain, ZONE } from '@windrose/server/testing/server'
 import { TestClock } from '../../../system/src/testing/test-clock.ts'
 
@@ -62,9 +63,11 @@ async function restart(): Promise<void> {
 /** The problems after one more check, without those that a page stands for. */
 async function nextProblems(): Promise<string[]> {
   await clock.advance(ROUND_MS)
-  return (later ?? server).fleet.problems.all.flatMap(({ kind, message, isDormant }) =>
-    kind === 'zone_unresolvable' ? kind : kind === 'delegation' && !isDormant ? message : [],
-  )
+  return (later ?? server).fleet.problems.all.flatMap((problem) => {
+    const { kind, message, isDormant } = problem
+    const isTicket = kind === 'delegation' && !isDormant && !isInhibited(later ?? server, problem)
+    return kind === 'zone_unresolvable' ? kind : isTicket ? message : []
+  })
 }
 
 const everything = () => server.fleet.problems.all.filter(({ kind }) => /^(delegation|zone_unresolvable)$/.test(kind))
@@ -214,3 +217,7 @@ test('by default, two zones are checked in a second, and none once the check is 
   await clock.advance(ROUND_MS)
   expect(asked).toHaveLength(8 + 2 * 20)
 })
+
+function isInhibited({ fleet }, target) {
+  return new Inhibitor(fleet.problems.all.map((problem) => ({ problem }))).inhibits(target)
+}

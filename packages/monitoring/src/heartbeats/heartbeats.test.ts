@@ -68,7 +68,7 @@ test.each([
   ['thread udp-0 does not run', () => jest.spyOn(server.answering, 'current', 'get').mockReturnValue(STUCK)],
   ['no check runs', () => Object.assign(fleet, { resultOf: () => ({ outcome: 'inconclusive' }) })],
   ['is cut off', () => Object.assign(fleet, { resultOf: () => NO_ANSWER, controlAnswers: false })],
-  ['the notifier does not run', () => jest.spyOn(server.notifier, 'pollFindings').mockReturnValue()],
+  ['the notifier does not run', () => jest.spyOn(server.notifier, 'poll').mockReturnValue()],
   ['no receiver can be paged', () => broken.push('pager', 'chat')],
   ['no receiver can be paged', () => jest.spyOn(server.notifier, 'isRetrying').mockReturnValue(true)],
   ['no other one gets tickets', () => broken.push('pager')],

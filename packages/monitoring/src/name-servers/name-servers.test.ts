@@ -1,6 +1,7 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { readName } from '@windrose/dns'
+import { Inhibitor } from '@windrose/fleet'
 import { NO_ANSWER, ProbingFleet } from '@windrose/server/testing/probing-fleet'
 import { CONFIG, type ServerFixture, startAgain, ZONE } from '@windrose/server/testing/server'
 import { resolveHost } from '../delegation/find-parent.ts'
@@ -156,8 +157,8 @@ test.each([
   await receive(ns1, before)
   block((_, address) => address === ADDRESSES.ns2)
   expect(await receive(ns1, during)).toEqual(expected)
-  const { isDormant = false } = ns1.fleet.problems.all.find(({ kind }) => kind === 'name_server_unreachable')
-  expect(isDormant).toBe(expected === PAGE)
+  const ticket = ns1.fleet.problems.all.find(({ kind }) => kind === 'name_server_unreachable')
+  expect(isInhibited(ns1, ticket)).toBe(expected === PAGE)
   expect(await receive(ns1, CLIENT)).toEqual(TICKET)
 })
 
@@ -223,7 +224,7 @@ describe('without the key', () => {
       block(isBlocked)
       expect(await receive(ns1, CLIENT)).toEqual(ALL_LOST.slice(1))
       expect(ns1.lines.filter(({ event }) => /^name_servers_unreachable/.test(event))).toEqual([])
-      expect(ns1.fleet.problems.all.filter(({ isDormant }) => isDormant)).toEqual([])
+      expect(ns1.fleet.problems.all.filter((problem) => isInhibited(ns1, problem))).toEqual([])
       expect(await receive(ns1, undefined)).toEqual(ALL_LOST)
       expect(messagesOf(ns1)).toContain('one vantage for each gets no valid answer')
       expect(messagesOf(ns1)).not.toContain('most vantages')
@@ -251,3 +252,7 @@ describe('without the key', () => {
     expect(problems).toEqual(ALL_LOST)
   })
 })
+
+function isInhibited({ fleet }, target) {
+  return new Inhibitor(fleet.problems.all.map((problem) => ({ problem }))).inhibits(target)
+}

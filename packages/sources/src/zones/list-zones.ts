@@ -1,6 +1,7 @@
 import type { ZoneBody, ZonesBody } from '@windrose/api'
 import { formatTime, type Server } from '@windrose/core'
 import { Algorithm, formatName, keyTag, Rtype } from '@windrose/dns'
+import { Inhibitor } from '@windrose/fleet'
 import type { ZoneSigner } from '@windrose/nameserver'
 import { maxOf } from '@windrose/system'
 import { nodeRrset, openZones, ownerName, rrsetNode, rrsetRecords, type ZoneImage, zoneSoa } from '@windrose/zone'
@@ -21,8 +22,10 @@ export async function listZones({ host, served, fleet }: Server, followedZones: 
   const transfers = new Map(configuration.transfers.map((transfer) => [apexKey(formatName(transfer.apex)), transfer]))
   const copyOf = new Map(copies.map((copy) => [copy.apex, copy]))
   const problems = new Map<string, ZoneBody['problems'][number][]>()
-  for (const { about, level, message, isDormant } of fleet.problems.all) {
-    if (isDormant) continue
+  const inhibitor = new Inhibitor(fleet.problems.all.map((problem) => ({ problem })))
+  for (const problem of fleet.problems.all) {
+    const { about, level, message, isDormant } = problem
+    if (isDormant || inhibitor.inhibits(problem)) continue
     for (const zone of about.zones?.map(apexKey) ?? []) problems.getOrInsert(zone, []).push({ level, message })
   }
   const severity = (zone: string): number =>
