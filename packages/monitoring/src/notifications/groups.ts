@@ -22,7 +22,7 @@ export function isAlarm({ kind }: Pick<Problem, 'kind'>): boolean {
 }
 
 /** The id of a problem: `KEY@GROUP`. It is the same on all servers. Problems with one id are news only once. */
-export function idOf(problem: Problem): string {
+export function problemId(problem: Problem): string {
   const { kind, subject, impact } = problem
   const key = impact?.key ?? (KINDS[kind].groupBy === 'kind' ? problemKey(subject, 'down') : ONLY_KEY)
   return `${key}@${groupOf(problem)}`

@@ -5,7 +5,7 @@ import type { Incident } from '../incidents/incident.ts'
 import { Courier, type Reporting } from './courier.ts'
 import type { Evidence } from './evidence.ts'
 import { Firing } from './firing.ts'
-import { idOf } from './groups.ts'
+import { problemId } from './groups.ts'
 import type { LogEntries } from './log-entries.ts'
 import { NotificationLog } from './notification-log.ts'
 import { Outbox, type Shared } from './outbox.ts'
@@ -59,7 +59,7 @@ export class Notifier {
       configuration,
       timeMs: server.fleet.clock.timeMs(),
       elapsedMs: Number.isFinite(this.polledAt) ? sender.now - this.polledAt : 0,
-      present: Map.groupBy(targets.size > 0 ? problems : [], idOf),
+      present: Map.groupBy(targets.size > 0 ? problems : [], problemId),
       incidents: new Map(incidents.toReversed().map((incident) => [incident.site, incident])),
     }
     const outboxes = [...this.#outboxes.values()]

@@ -131,7 +131,7 @@ async function isRecent(world: World, site: string, ms: number): Promise<boolean
   return false
 }
 
-/** When a source last listed only dead addresses for a pool of which a page says that it is down. */
+/** The last time that a source listed only dead addresses for one of this page's pools. */
 function deadListedAt({ outside }: World, { kind, status, subject, incident }: ArrivedNotice): number {
   const services = kind === 'site_down' && status === 'down' ? incident.services : []
   return Math.max(0, ...services.map(({ service }) => outside.deadListedAt.get(`${service}/${subject}`) ?? 0))
