@@ -47,15 +47,18 @@ const KINDS = ['outage', 'outage', 'blip', 'repair', 'drain', 'drain', 'partial'
 /** The checks have their defaults, so a verdict follows within this time. */
 const REST_MS = 20_000
 
-/** Only some sites have IPv6. The services have different TTLs, one of them the default. */
+/** Only some sites have IPv6. The services have different TTLs, one of them the default. The order of the pools means nothing. */
 function drawSettings(draw) {
   let host = 0
+  const order = draw.fork('order of pools')
   const service = (policy, count, more) => {
     const ipv6Chance = draw.pick([0, 0.6, 0.6, 1])
     const pool = (site) =>
       ['ipv4', ...(draw.chance(ipv6Chance) ? ['ipv6'] : [])].map((family) => addressAt(site, family, ++host))
-    const pools = Object.fromEntries(draw.some(SITE_NAMES, count).map((site) => [site, pool(site)]))
-    return { policy, checks: ['up'], pools, ...more }
+    const sites = draw.some(SITE_NAMES, count)
+    const listed = sites.map((site) => [site, pool(site)])
+    const pools = Object.fromEntries(order.some(listed, count))
+    return { policy: policy === 'failover' ? { failover: sites } : policy, checks: ['up'], pools, ...more }
   }
   return {
     geo: { databases: ['clients.mmdb'] },
@@ -85,14 +88,16 @@ class History {
   }
 
   /**
-   * | kind    | has                          | is |
-   * | outage  | site                         | the site dies, and stays dead |
-   * | blip    | site, ms                     | it returns after less than a TTL |
-   * | repair  | site                         | a dead site returns |
-   * | drain   | request                      | of a site or a pool, as the body of a POST to `overrides` |
-   * | partial | request                      | the same with a `share` |
-   * | booking | request                      | the same with `from` and `for`; it begins and ends within later events |
-   * | undrain | target                       | the drains of a target that was drained are ended |
+   * | kind     | has      | is |
+   * | outage   | site     | the site dies, and stays dead |
+   * | blip     | site, ms | it returns after less than a TTL |
+   * | repair   | site     | a dead site returns |
+   * | blackout | sites    | all sites that live die together, and stay dead |
+   * | recovery | sites    | all dead sites return together |
+   * | drain    | request  | of a site or a pool, as the body of a POST to `overrides` |
+   * | partial  | request  | the same with a `share` |
+   * | booking  | request  | the same with `from` and `for`; it begins and ends within later events |
+   * | undrain  | target   | the drains of a target that was drained are ended |
    */
   drawEvent(draw, kinds) {
     const kind = draw.pick(kinds)
@@ -105,6 +110,9 @@ class History {
     if (kind === 'undrain' && this.drained.size > 0) return { kind, target: draw.pick([...this.drained]) }
     if (kind === 'outage' && !dead.includes(site)) return { kind, site }
     if (kind === 'blip' && !dead.includes(site)) return { kind, site, ms: draw.between(6, 14) * 1000 }
+    const living = SITE_NAMES.filter((name) => !dead.includes(name))
+    if (kind === 'blackout' && living.length > 0) return { kind, sites: living }
+    if (kind === 'recovery' && dead.length > 0) return { kind, sites: dead }
     if (kind === 'drain') return { kind, request }
     if (kind === 'partial') return { kind, request: { ...request, share: draw.pick([0.1, 0.25, 0.5, 0.9]) } }
     if (kind !== 'booking') return this.drawEvent(draw, kinds)
@@ -116,18 +124,20 @@ class History {
   drained = new Set()
 
   async play(event) {
-    const { kind, site, request, target } = event
+    const { kind, site, sites, request, target } = event
     await this.judge.before?.(event)
     if (kind === 'outage' || kind === 'blip') this.kill(site)
     if (kind === 'blip') await this.wait(event.ms)
     if (kind === 'repair' || kind === 'blip') this.repair(site)
+    if (kind === 'blackout') for (const name of sites) this.kill(name)
+    if (kind === 'recovery') for (const name of sites) this.repair(name)
     if (kind === 'undrain') await this.undrain(target)
     if (request !== undefined) {
       this.fleet.note(JSON.stringify(request))
       await this.fleet.request('POST', 'overrides', request)
       if (kind !== 'booking') this.drained.add(request.target)
     }
-    await this.wait(site === undefined ? 2000 : REST_MS)
+    await this.wait((site ?? sites) === undefined ? 2000 : REST_MS)
     await this.judge.after?.(event)
   }
 
