@@ -124,6 +124,19 @@ test('steady traffic is a level line in every span, also in the step that is not
   }
 })
 
+test.each([
+  ['just before a full minute', 56_990, 0],
+  ['long before its first query', 20_500, 9],
+])('the first minute has the true rate on a server that started %s', (_, startMs, idleSeconds) => {
+  time += startMs
+  const ns1 = openServer()
+  for (let second = 0; second < 120; second++) {
+    if (second >= idleSeconds) ns1.ask(200)
+    pass(1000, ns1)
+  }
+  expect(ns1.read().series.queries.find((rate) => rate !== null)).toBe(200)
+})
+
 test('queries leave each span when they are older than it, also those of a server that is gone', () => {
   const ns1 = openServer()
   const ns2 = openServer('ns2')

@@ -79,9 +79,14 @@ export class TrafficMeter {
   /** Takes the counts of the answering threads. Call it every TRAFFIC_POLL_MS. */
   poll(): void {
     const counting = this.#server.answering.current
-    if (counting === undefined) return
-    this.#takeSamples(counting)
     const now = this.#server.host.clock.wallMs()
+    if (counting === undefined) {
+      this.#recordedAt = now
+      return
+    }
+    this.#takeSamples(counting)
+    // The rate of the first step needs the second of the first query.
+    if (this.#firstAt === undefined) this.#record(counting, now)
     // At round times, so that queries are recorded in the minute in which they came.
     if (Math.floor(now / REPORT_MS) === Math.floor(this.#fadedAt / REPORT_MS)) return
     for (const counts of [this.#classes, this.#types]) counts.fade(now - this.#fadedAt)
@@ -160,7 +165,8 @@ export class TrafficMeter {
     const tally = gathered.top(KEYS_OPEN)
     this.#series.add(at, tally)
     this.#unsaved?.push([at, tally])
-    this.#firstAt = Math.min(at, this.#firstAt ?? at)
+    // A step ends with the first poll after its round time. The first step must begin as late, or its rate would be too high.
+    this.#firstAt = Math.min(at - (at % TRAFFIC_POLL_MS), this.#firstAt ?? at)
     this.#changedAt = now
   }
 
