@@ -22,6 +22,8 @@ function explained(sites, { down = [], drained = [], ground = 'up', ...more } = 
   return { names, response: { rcode: 'NOERROR' }, place: null }
 }
 
+const undecided = (type, kind) => ({ question: { type }, names: [{ kind }], response: { rcode: 'NOERROR' } })
+
 test.each([
   [explained(['iad']), 'This client gets iad.'],
   [explained(['iad'], { down: ['fra'] }), 'This client gets iad.'],
@@ -33,7 +35,15 @@ test.each([
     'This client gets iad, which is drained: no other site is healthy.',
   ],
   [explained(['iad', 'fra'], { picked: { endpoints: [idOf('fra')] } }), 'This client gets fra.'],
-  [{ names: [], response: { rcode: 'NOERROR' } }, 'This name is not steered.'],
+  [
+    { ...explained([]), names: [{ hints: [...explained([]).names, ...explained(['iad']).names] }] },
+    'This client gets iad.',
+  ],
+  [undecided('A', 'rrset'), 'This name is not steered.'],
+  [undecided('TXT', 'rrset'), 'TXT records are not steered.'],
+  [undecided('TXT', 'nodata'), 'This name has no TXT record.'],
+  [undecided('HTTPS', 'rrset'), 'The HTTPS records of this name have no steered addresses.'],
+  [undecided('TXT', 'whoami'), 'This name tells each client how windrose sees it.'],
   [{ names: [], response: { rcode: 'NXDOMAIN' } }, 'This name does not exist.'],
   [{ names: [], response: { rcode: 'REFUSED' } }, "This name is in none of the server's zones."],
 ])('the headline of an explanation says what the client gets, and why: %#', (body, heading) => {
@@ -56,6 +66,10 @@ test.each([
   ['de', 'country:DE'],
   ['germany', 'country:DE'],
   ['United Kingdom', 'country:GB'],
+  ['UK', 'country:GB'],
+  ['usa', 'country:US'],
+  ['Turkey', 'country:TR'],
+  ['turkiye', 'country:TR'],
   ['Atlantis', 'Atlantis'],
   ['asn:64500', 'asn:64500'],
 ])('the client %j is sent as %j', (text, sent) => {

@@ -1,4 +1,10 @@
-import type { AreaExplanationBody, DecisionBody, ExplainedDecisionBody, ExplanationBody } from '@windrose/api'
+import type {
+  AreaExplanationBody,
+  DecisionBody,
+  ExplainedDecisionBody,
+  ExplainedNameBody,
+  ExplanationBody,
+} from '@windrose/api'
 import { formatFraction, formatList, parsePoolId } from '@windrose/text'
 import { formatClock } from './clock.ts'
 import { nameCountry } from './countries.ts'
@@ -39,22 +45,34 @@ export function explainHeadline(
   }
 }
 
-function describeClient(
-  { names, response, place }: ExplanationBody,
-  titleOf: TitleOf,
-  whoGets: string,
-): ExplainHeadline {
-  const last = lastDecided({ names })
-  if (last === undefined)
-    return {
-      heading: UNSTEERED[response.rcode] ?? 'This name is not steered.',
-      lead: `All clients get the same response: ${response.rcode}.`,
-    }
+function describeClient(body: ExplanationBody, titleOf: TitleOf, whoGets: string): ExplainHeadline {
+  const { names, place } = body
+  const last = lastDecided(body)
+  if (last === undefined) return describeUndecided(body)
+  const hints = names.at(-1)?.hints === undefined ? '' : ' The record has the addresses as hints.'
   const where = place?.country === undefined ? '' : ` The client is located in ${nameCountry(place.country)}.`
   return {
     heading: `${whoGets} ${nameSites(decidedSites(last), titleOf)}${findReason(last, titleOf)}.`,
-    lead: `Service ${last.service}, TTL ${last.decision.ttl} s.${where}`,
+    lead: `Service ${last.service}, TTL ${last.decision.ttl} s.${hints}${where}`,
   }
+}
+
+/** Describes a response that no service has decided. Only a query for addresses shows that a name is not steered. */
+function describeUndecided({ question, names, response: { rcode } }: ExplanationBody): ExplainHeadline {
+  const lead = `All clients get the same response: ${rcode}.`
+  const kind = names.at(-1)?.kind
+  if (rcode in UNSTEERED) return { heading: UNSTEERED[rcode]!, lead }
+  if (kind === 'whoami')
+    return { heading: 'This name tells each client how windrose sees it.', lead: 'No service decides its response.' }
+  const { type } = question
+  if (type === 'A' || type === 'AAAA') return { heading: 'This name is not steered.', lead }
+  const heading =
+    kind === 'nodata'
+      ? `This name has no ${type} record.`
+      : type === 'HTTPS' || type === 'SVCB'
+        ? `The ${type} records of this name have no steered addresses.`
+        : `${type} records are not steered.`
+  return { heading, lead: `${lead} To see the addresses, ask for A or AAAA.` }
 }
 
 const UNSTEERED: Readonly<Record<string, string>> = {
@@ -87,7 +105,13 @@ function nameSites(sites: readonly string[], titleOf: TitleOf): string {
 
 /** The decision at the end of the chain of CNAME records; undefined if no name in it is steered. */
 export function lastDecided({ names }: Pick<ExplanationBody, 'names'>): ExplainedDecisionBody | undefined {
-  return names.findLast(({ decision }) => decision !== undefined) as ExplainedDecisionBody | undefined
+  return names.map(decisionAt).findLast((decided) => decided !== undefined)
+}
+
+/** The decision for a name. For an HTTPS or SVCB record, it is the first one that gives the record an address hint. */
+export function decisionAt({ hints = [], ...own }: ExplainedNameBody): ExplainedDecisionBody | undefined {
+  if (own.decision !== undefined) return own as ExplainedDecisionBody
+  return hints.find((hint) => decidedSites(hint).length > 0) ?? hints[0]
 }
 
 /** The answers that the client can get. If they are picked by client, it always gets the same one. */

@@ -12,10 +12,17 @@ export {
 } from './availability-words.ts'
 export { formatClock, formatClockRange, formatHourMinute } from './clock.ts'
 export { connectedClientsIn, formatConnectedClients } from './connected-clients.ts'
-export { nameCountry } from './countries.ts'
+export { findCountries, nameCountry } from './countries.ts'
 export { departuresOf } from './departures.ts'
 export { drainedName, drainHeadline, findOverfilled } from './drain-headline.ts'
-export { answersOf, decidedSiteState, decidedSites, explainHeadline, lastDecided } from './explain-headline.ts'
+export {
+  answersOf,
+  decidedSiteState,
+  decidedSites,
+  decisionAt,
+  explainHeadline,
+  lastDecided,
+} from './explain-headline.ts'
 export type { Headline } from './headline.ts'
 export { statusHeadline, strandedBy } from './headline.ts'
 export { errorsOf, formatRerouted, movedShare, outagesOf } from './incident-course.ts'

@@ -20,7 +20,7 @@ export function AreaParts({ area, colours }: AreaPartsProps): JSX.Element | null
         <thead>
           <tr>
             <th>Site</th>
-            <th class="n">{type === 'AAAA' ? '/48' : '/24'} networks</th>
+            <th class="n">{parts[0]!.example.includes(':') ? '/48' : '/24'} networks</th>
             <th>Example</th>
           </tr>
         </thead>

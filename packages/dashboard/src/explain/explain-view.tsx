@@ -2,6 +2,7 @@ import type { ExplainedDecisionBody, ExplanationBody, Input, SiteBody, StatusBod
 import {
   answersOf,
   decidedSites,
+  decisionAt,
   explainHeadline,
   formatLearntEntry,
   formatRoute,
@@ -114,7 +115,7 @@ function Explanation({ body, status }: ExplanationProps): JSX.Element {
   const { sites, listen } = status
   const { rcode, answers } = body.response
   const { place, past } = body
-  const steered = body.names.filter((name) => name.decision !== undefined) as ExplainedDecisionBody[]
+  const steered = body.names.flatMap((name) => decisionAt(name) ?? [])
   const last = steered.at(-1)
   const answered = last === undefined ? [] : decidedSites(last)
   const near = [...answered, ...(last?.clientClass?.sites ?? [])]
@@ -260,16 +261,24 @@ interface CopyAsDigProps {
   readonly listen: StatusBody['listen']
 }
 
-/** Copies the command that asks this server the same question. */
+/** Copies the command that asks this server the same question, or shows it if the browser refuses. */
 function CopyAsDig({ question: { name, type, client }, listen }: CopyAsDigProps): JSX.Element {
-  const [isCopied, setCopied] = useState(false)
+  const [outcome, setOutcome] = useState<'copied' | 'refused'>()
   const host = location.hostname.replace(/[[\]]/g, '')
   const port = /\d+$/.exec(listen[0] ?? '')?.[0] ?? '53'
   const command = `dig @${host} -p ${port} ${name} ${type}${client === undefined ? '' : ` +subnet=${client}`}`
-  const copy = (): void => void navigator.clipboard.writeText(command).then(() => setCopied(true))
+  const copy = async (): Promise<void> => {
+    try {
+      await navigator.clipboard.writeText(command)
+      setOutcome('copied')
+    } catch {
+      setOutcome('refused')
+    }
+  }
+  if (outcome === 'refused') return <span class="mono">{command}</span>
   return (
     <button type="button" class="link" title={command} onClick={copy}>
-      {isCopied ? 'Copied' : 'Copy as dig'}
+      {outcome === 'copied' ? 'Copied' : 'Copy as dig'}
     </button>
   )
 }

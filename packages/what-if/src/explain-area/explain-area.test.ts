@@ -91,6 +91,17 @@ test('the clients of a country are listed by class, the largest first, with thei
   })
 })
 
+test('for AAAA, the examples are IPv6 networks, and the class with most of them comes first', async () => {
+  const { parts, classes } = await explain('www.example.org', 'continent:EU', { type: 'AAAA' })
+  expect(parts).toEqual([{ share: 1, sites: ['ham'], example: '2a00:1::/56' }])
+  expect(classes[0]!.explanation.question.client).toBe('2a00:1::/56')
+})
+
+test('the clients of a country are listed by the sites in the hints of an HTTPS record', async () => {
+  const { parts } = await explain('www.example.org', 'country:DE', { type: 'HTTPS' })
+  expect(parts).toEqual((await explain('www.example.org', 'country:DE')).parts)
+})
+
 test('only the requested number of classes is explained, and the others are counted', async () => {
   const body = await explain('www.example.org', 'country:DE', { classes: '1' })
   expect([body.classes.length, body.classesLeftOut]).toEqual([1, 2])

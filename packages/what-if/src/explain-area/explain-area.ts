@@ -28,6 +28,8 @@ export function explainArea(
   clients: AreaMembers,
 ): AreaExplanationBody | undefined {
   const readers = new DatabaseReaders()
+  const isIpv6 = question.qtype === Rtype.AAAA
+  const [first, second] = isIpv6 ? (['ipv6', 'ipv4'] as const) : (['ipv4', 'ipv6'] as const)
   let maps: readonly ClientMap[] = []
   let portions: readonly Portion[] = []
   const explainFor = (client: Prefix): ExplanationBody | undefined =>
@@ -35,9 +37,11 @@ export function explainArea(
   // An answer may lead to further services with other classes, so repeat this until no new service appears.
   for (let known = -1; known < maps.length;) {
     known = maps.length
-    const split = groupClients(clients, maps).map((group) => splitGroup(group, explainFor))
+    const split = groupClients(clients, maps, isIpv6 ? 6 : 4).map((group) => splitGroup(group, explainFor))
     if (split.includes(undefined)) return undefined
-    portions = split.flatMap((some) => some!).sort((a, b) => b.units.ipv4 - a.units.ipv4 || b.units.ipv6 - a.units.ipv6)
+    portions = split
+      .flatMap((some) => some!)
+      .sort((a, b) => b.units[first] - a.units[first] || b.units[second] - a.units[second])
     maps = mapsOf(
       portions.map(({ explanation }) => explanation),
       state,
@@ -59,7 +63,7 @@ export function explainArea(
     units: all,
     classes: explained.slice(0, classes),
     classesLeftOut: Math.max(0, explained.length - classes),
-    parts: listParts(explained, all.ipv4 === 0 || (question.qtype === Rtype.AAAA && all.ipv6 > 0) ? 'ipv6' : 'ipv4'),
+    parts: listParts(explained, all[first] > 0 ? first : second),
   }
 }
 

@@ -11,14 +11,21 @@ export const TRIED_NETWORKS = 1024
 export interface AreaClientGroup {
   /** Number of /24s of IPv4 and of /48s of IPv6; a longer prefix counts as a fraction. */
   readonly units: { readonly ipv4: number; readonly ipv6: number }
-  /** The first network of their longest range of addresses, as resolvers would send it; IPv4 if there is any. */
+  /** The first network of their longest range of addresses, as resolvers would send it; of the preferred family if there is any. */
   readonly example: Prefix
   /** The longest range, and enough others to try `TRIED_NETWORKS` networks, if the group has so many. */
   readonly ranges: readonly Prefix[]
 }
 
-/** Groups the clients of an area by their classes, exactly, with the largest group first. The maps are of one snapshot. */
-export function groupClients({ space, members }: AreaMembers, maps: readonly ClientMap[]): readonly AreaClientGroup[] {
+/**
+ * Groups the clients of an area by their classes, exactly, with the largest group first. The maps are of one snapshot. Examples are of
+ * the `preferred` IP version.
+ */
+export function groupClients(
+  { space, members }: AreaMembers,
+  maps: readonly ClientMap[],
+  preferred: 4 | 6 = 4,
+): readonly AreaClientGroup[] {
   const groups = new Map<string, GrowingGroup>()
   const byDistrict: GrowingGroup[] = []
   const groupOf = (district: number): GrowingGroup => {
@@ -31,7 +38,8 @@ export function groupClients({ space, members }: AreaMembers, maps: readonly Cli
     })
   }
   const world = maps[0]?.world
-  for (const family of [4, 6] as const) {
+  const other = preferred === 4 ? 6 : 4
+  for (const family of [preferred, other] as const) {
     walkTogether({ places: space, before: world, after: world }, family, (number, _, district, __, length, octets) => {
       if (!members.has(number)) return
       byDistrict[district] ??= groupOf(district)
@@ -51,7 +59,7 @@ export function groupClients({ space, members }: AreaMembers, maps: readonly Cli
   return groups
     .values()
     .map(({ units, longest, first }) => {
-      const range = (longest[4] ?? longest[6])!
+      const range = (longest[preferred] ?? longest[other])!
       return { units, example: networkOf(range), ranges: [range, ...first] }
     })
     .toArray()

@@ -1,6 +1,6 @@
 import type { ExplainedNameBody, ExplanationBody } from '@windrose/api'
 import type { Prefix } from '@windrose/ip'
-import { decidedSites } from '@windrose/messages'
+import { decidedSites, decisionAt } from '@windrose/messages'
 import { type AreaClientGroup, listNetworks } from './group-clients.ts'
 
 /** Clients of one class that get the same sites, with the explanation for one of their networks. */
@@ -41,7 +41,8 @@ export function splitGroup(
 }
 
 /** Which way a network takes at one name, and the share of its class that takes that way too. */
-function stepOf({ decision, picked, cohort }: ExplainedNameBody): { readonly key: string; readonly share: number } {
+function stepOf(name: ExplainedNameBody): { readonly key: string; readonly share: number } {
+  const { decision, picked, cohort } = decisionAt(name) ?? name
   const { first = 0, share = 1 } = cohort ?? {}
   if (decision === undefined || picked === undefined) return { key: `${first}`, share }
   const siteList = (endpoints: readonly string[]): string =>
