@@ -339,3 +339,8 @@ test('the lead does not say that all endpoints are up while some fail their prob
   const notes = [{ kind: 'failing_addresses', message: 'service web answers with addresses that fail their probes' }]
   expect(answer({ sites, notes }).lead).toBe('Service web answers with addresses that fail their probes.')
 })
+
+test('the lead counts the drains and the lost sites that it does not name', () => {
+  expect(answer({ sites, overrides: Array(5).fill(drain) }).lead).toMatch(/ Also in force: 3 more drains\.$/)
+  expect(answer({ sites: lost, incidents, causes: Array(3).fill(causes[0]) }).lead).toContain('Also lost: 1 more site.')
+})

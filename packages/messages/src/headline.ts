@@ -160,8 +160,9 @@ function calmHeadline({ sites, problems, notes, overrides, config, now, team }: 
       : `${formatNumber(total.up)} of ${formatCount(total.total, 'endpoint')} are up, ${formatList(
           others.flatMap(([word, count]) => (count === 0 ? [] : `${formatNumber(count)} ${word}`)),
         )}.`
-  const drains = overrides.filter(({ action }) => action === 'drain').slice(0, 2)
-  const drained = drains.map((drain) => describeDrain(drain, titlesOf(sites), Date.parse(now)))
+  const drains = overrides.filter(({ action }) => action === 'drain')
+  const drained = drains.slice(0, 2).map((drain) => describeDrain(drain, titlesOf(sites), Date.parse(now)))
+  if (drains.length > 2) drained.push(`Also in force: ${formatCount(drains.length - 2, 'more drain')}.`)
   const lead = [state, ...drained].join(' ')
   const [failing] = failingNotes({ notes })
   if (failing !== undefined) {
@@ -247,6 +248,7 @@ function describeOutage(status: Summary): Record<'what' | 'began' | 'moves', str
     return `${titleOf(worst.site)} ${formatStage(stage, worst, status)} at ${when}${why}. `
   })
   const lost = status.causes.slice(0, 2).map((cause) => `${describeProblem(cause)} `)
+  if (status.causes.length > 2) lost.push(`Also lost: ${formatCount(status.causes.length - 2, 'more site')}. `)
   const { down, partial } = presentExtent(worst)
   const works = down.length + partial.length === 0 && !isSiteLostIn(worst, status)
   const flaps = works ? [`${titleOf(worst.site)} passes its checks now, but has failed repeatedly. `] : []

@@ -53,3 +53,11 @@ test('the page of a service says that its pools share their clients', () => {
   }))
   expect(serviceHeadline(body, String, [], notes).lead).toBe('No endpoint is down. Pools of web share.')
 })
+
+test('the lead counts the degraded and the disputed endpoints that it does not name', () => {
+  const sites = [{ site: 'sin', endpoints: 5, up: 5, down: 0 }]
+  const endpoints = Array(5).fill({ ...endpoint('sin', 'up', [{ vantage: 'eu-west' }]), flags: ['degraded'] })
+  const { lead } = serviceHeadline({ service: 'web', sites, endpoints }, String)
+  expect(lead).toContain('Also degraded: 3 more endpoints.')
+  expect(lead).toContain('Also unreachable from some vantages: 3 more endpoints.')
+})

@@ -32,10 +32,14 @@ export function serviceHeadline(
       .slice(0, 1)
       .map(({ message }) => `${message[0]!.toUpperCase()}${message.slice(1)}.`),
     ...degraded.slice(0, 2).map(({ site, target, reason }) => `${titleOf(site)} ${target} is degraded (${reason}).`),
+    ...(degraded.length > 2 ? [`Also degraded: ${formatCount(degraded.length - 2, 'more endpoint')}.`] : []),
     ...doubted.slice(0, 2).map(({ site, target, disagreeing }) => {
       const vantages = formatList([...new Set(disagreeing.map(({ vantage }) => vantage))])
       return `${titleOf(site)} ${target} cannot be reached from ${vantages}, but still counts as up.`
     }),
+    ...(doubted.length > 2
+      ? [`Also unreachable from some vantages: ${formatCount(doubted.length - 2, 'more endpoint')}.`]
+      : []),
   ]
   const share = problems.find(({ kind, subject }) => kind === 'requests_failing' && subject === service)?.failedShare
   if (share !== undefined && serving.length > 0) {

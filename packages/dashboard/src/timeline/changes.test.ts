@@ -126,3 +126,9 @@ test('an incident whose record breaks off is not said to have recovered', () => 
   const incidents = [incidentAt('fra', { upAt: second(90), isEndUnknown: true })]
   expect(linesOf({ transitions: [], actions: [], incidents })[0]).toBe('fra was still down at the end of the record')
 })
+
+test('a new configuration says that it has more changes than are listed', () => {
+  const changes = ['a', 'b', 'c', 'd', 'e']
+  const actions = [{ kind: 'configuration', at: second(1), server: 'ns1', by: '', error: null, changes }]
+  expect(listChanges({ transitions: [], actions, incidents: [] }, NOW)[0].detail).toBe('a; b; c; and more')
+})

@@ -202,7 +202,8 @@ function describeAction(action: AuditBody['actions'][number]): TimelineEvent {
       error === null
         ? `loaded by ${server}${by === 'start' ? ' at startup' : by === '' ? '' : ` (${by})`}`
         : `rejected by ${server}: ${error}`
-    const detail = changes.length === 0 ? {} : { detail: changes.slice(0, 3).join('; ') }
+    const more = changes.length > 3 ? '; and more' : ''
+    const detail = changes.length === 0 ? {} : { detail: changes.slice(0, 3).join('; ') + more }
     return {
       at,
       kind: 'configuration',

@@ -9,7 +9,7 @@ import {
   titlesOf,
   worstIncidentsFirst,
 } from '@windrose/messages'
-import { formatRoughDuration, parseOverrideTarget } from '@windrose/text'
+import { formatCount, formatRoughDuration, parseOverrideTarget } from '@windrose/text'
 import { formatRecovery, isScheduled } from './changes.ts'
 import { describeLoadedConfiguration, mergeLoads } from './merge-loads.ts'
 
@@ -66,6 +66,7 @@ export function timelineHeadline(
     .filter((change) => isRelated(change, last))
     .find(({ at }) => at < (failedAt === last.downAt ? last.firstFailureAt : failedAt))
   const also = others.slice(0, 2).map((incident) => ` ${describe(incident)}.`)
+  if (others.length > 2) also.push(` ${formatCount(others.length - 2, 'more site')} failed.`)
   const change =
     before === undefined
       ? `No related change was found in the ${span} before.`

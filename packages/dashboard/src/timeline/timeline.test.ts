@@ -182,3 +182,8 @@ test('the lead names the site that has recovered, and a site that flaps is down 
   const marks = layLanes(happened, start, end).sites.get('fra')
   expect(marks.map(({ from, to }) => (to - from) / 1000)).toEqual([16, 10])
 })
+
+test('the lead counts the failed sites that it does not name', () => {
+  const incidents = ['fra', 'ams', 'iad', 'sin', 'sjc'].map((site) => incidentAt(site))
+  expect(timelineHeadline({ incidents, actions: [] }, 'hour', end, NO_SITES).lead).toMatch(/ 2 more sites failed\.$/)
+})
