@@ -12,7 +12,7 @@ export function Redundancy({ status }: { readonly status: StatusBody }): JSX.Ele
   if (stopped.length > 0 && stopped.length === status.services.length)
     return <p class="harm">No redundancy is left: no service has a healthy site.</p>
   const losses = nextLosses(status)
-  const impacts = Map.groupBy(losses, ({ missing, unknown }) => (unknown ? `unknown: ${unknown}` : missing.join('; ')))
+  const impacts = Map.groupBy(losses, ({ missing, unknown }) => unknown ?? missing.join('; '))
   impacts.delete('')
   const isWhole = !hasErrors(status) && losses.length === status.losses.length
   return (
@@ -23,6 +23,7 @@ export function Redundancy({ status }: { readonly status: StatusBody }): JSX.Ele
           {[...impacts].map(([why, lost]) => (
             <li key={why}>
               If you lose <b>{formatLosses(lost.map(({ of }) => of))}</b>
+              {lost[0]!.unknown !== undefined && ', users may be affected'}
               <small>{why}</small>
             </li>
           ))}

@@ -88,7 +88,7 @@ export function findGaps(fleet: Fleet, predictor: LossPredictor, self: ServerIde
     else if (!isServed) {
       const text =
         servers.length === 1
-          ? 'there is no other name server'
+          ? 'the only name server may run there; add a second one at another site'
           : `set health.vantage to the site of each name server; it is missing on ${formatNames(unplaced)}`
       doubts.unshift({ cause: 'unplaced_server', text })
     }
