@@ -80,7 +80,7 @@ export function App(): JSX.Element {
             )}
           </nav>
           {status !== undefined && <Search />}
-          <LiveMark {...live} />
+          {!isStranger && <LiveMark {...live} />}
           {!isStranger && <CurrentUser />}
         </div>
         {/* Now begins with the same sentence. */}

@@ -14,7 +14,7 @@ export function SignInView(): JSX.Element {
         lead="Ask an administrator of this server for a token."
       />
       <div class="wide">
-        <SignInForm needs="read" />
+        <SignInForm />
       </div>
     </>
   )
@@ -28,11 +28,7 @@ export function SignInDialog({ tokenFile }: TokenFileProps): JSX.Element {
     <Dialog title={ended === null ? 'Sign in to make changes' : 'Your session has ended'} onClose={cancel}>
       {ended === null && <p>{who} Changes need a token with the role operate.</p>}
       {ended === 'session' && <p>Sign in again to continue.{waiting && ' Nothing has been changed yet.'}</p>}
-      {ended === 'proxy' ? (
-        <ProxySignIn />
-      ) : (
-        <SignInForm needs={waiting ? 'operate' : 'read'} onCancel={cancel} tokenFile={tokenFile} />
-      )}
+      {ended === 'proxy' ? <ProxySignIn /> : <SignInForm onCancel={cancel} tokenFile={tokenFile} />}
     </Dialog>
   )
 }
@@ -52,17 +48,15 @@ function ProxySignIn(): JSX.Element {
 }
 
 interface TokenFileProps {
-  /** The path of the server's own token, for users who can read it. */
+  /** The path of the server's own token. It comes with the status, so a stranger does not learn it. */
   readonly tokenFile?: string | undefined
 }
 
 interface SignInFormProps extends TokenFileProps {
-  /** The role that the user lacks. */
-  readonly needs: 'read' | 'operate'
   readonly onCancel?: () => void
 }
 
-function SignInForm({ needs, onCancel, tokenFile }: SignInFormProps): JSX.Element {
+function SignInForm({ onCancel, tokenFile }: SignInFormProps): JSX.Element {
   const { signIn } = useSession()
   const [error, setError] = useState<string>()
   const send = (event: TargetedSubmitEvent<HTMLFormElement>): void => {
@@ -82,8 +76,16 @@ function SignInForm({ needs, onCancel, tokenFile }: SignInFormProps): JSX.Elemen
         </p>
       )}
       <p class="note">
-        To create a token: <span class="mono">windrose keys token NAME --role {needs}</span>. This server's own token is
-        in <span class="mono">{tokenFile ?? 'STATE_DIR/token'}</span>
+        {tokenFile === undefined ? (
+          <>
+            If you run this server, find the line "dashboard at" in the log of <span class="mono">windrose serve</span>.
+            It names the file with the server's own token.
+          </>
+        ) : (
+          <>
+            If you run this server, use its own token in <span class="mono">{tokenFile}</span>
+          </>
+        )}
       </p>
       <div class="actions">
         <button type="submit" class="main">
@@ -101,7 +103,7 @@ function SignInForm({ needs, onCancel, tokenFile }: SignInFormProps): JSX.Elemen
 
 /** Shows the present user in the bar on top. */
 export function CurrentUser(): JSX.Element {
-  const { known, operate, signOut } = useSession()
+  const { known, operate } = useSession()
   if (known?.user == null) {
     return (
       <button type="button" class="who" onClick={() => operate(() => {})}>
@@ -111,12 +113,42 @@ export function CurrentUser(): JSX.Element {
   }
   return (
     <span class="who">
-      <b title={`Role: ${known.role}`}>{known.user}</b>{' '}
-      {known.by === 'session' && (
-        <button type="button" class="link" onClick={signOut}>
-          Sign out
-        </button>
-      )}
+      <b title={`Role: ${known.role}`}>{known.user}</b> {known.by === 'session' && <SignOutButton />}
     </span>
+  )
+}
+
+/** A failure gets a dialog, because the user may be about to leave a shared computer. */
+function SignOutButton(): JSX.Element {
+  const { signOut } = useSession()
+  const [error, setError] = useState<string>()
+  const close = (): void => setError(undefined)
+  const send = (): void => {
+    close()
+    signOut().catch(({ message }: Error) => setError(message))
+  }
+  return (
+    <>
+      <button type="button" class="link" onClick={send}>
+        Sign out
+      </button>
+      {error !== undefined && (
+        <Dialog title="You are still signed in" onClose={close}>
+          <div class="form">
+            <p class="harm" role="alert">
+              Sign-out failed: {error}.
+            </p>
+            <div class="actions">
+              <button type="button" class="main" onClick={send}>
+                Try again
+              </button>
+              <button type="button" onClick={close}>
+                Cancel
+              </button>
+            </div>
+          </div>
+        </Dialog>
+      )}
+    </>
   )
 }

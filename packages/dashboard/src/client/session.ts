@@ -13,8 +13,9 @@ export interface Session {
   readonly access: 'open' | 'ended' | 'none'
   /** Asks the server again, because sessions end and tokens are revoked. */
   readonly refresh: () => void
-  /** Throws a Refused if the token is wrong. */
+  /** Throws an ApiRefusal if the token is wrong. */
   readonly signIn: (token: string) => Promise<void>
+  /** Throws an ApiRefusal if the server has not ended the session. */
   readonly signOut: () => Promise<void>
   /** Runs an action that needs the role `operate`. A user without it has to sign in first. */
   readonly operate: (act: () => void) => void
@@ -26,6 +27,7 @@ export interface Session {
 
 /** Where everybody may read, the stream of events outlasts a session. So the page has to ask. */
 const REFRESH_MS = 5000
+const SIGN_OUT_MS = 10_000
 const NOBODY: SessionBody = { user: null, role: null, by: null }
 
 /** Keeps the session of the whole page. It is used once; components use `useSession`. */
@@ -33,7 +35,10 @@ export function useOwnSession(): Session {
   const [{ known, ended }, setUser] = useState<Pick<Session, 'known' | 'ended'>>({ known: undefined, ended: null })
   const [waiting, setWaiting] = useState<Session['waiting']>()
   const asking = useRef<AbortController | undefined>(undefined)
+  const isSigningOut = useRef(false)
   const refresh = useCallback(() => {
+    // The events may be refused before the sign-out has its response, and that must not look like a session that has run out.
+    if (isSigningOut.current) return
     asking.current?.abort()
     asking.current = new AbortController()
     fetchSession(asking.current.signal).then(
@@ -74,9 +79,13 @@ export function useOwnSession(): Session {
         waiting?.act()
       },
       signOut: async () => {
-        // The server may end the stream before it responds, and that must not look like a session that has run out.
+        asking.current?.abort()
+        isSigningOut.current = true
+        await api.call('DELETE /api/v1/session', {}, { signal: AbortSignal.timeout(SIGN_OUT_MS) }).finally(() => {
+          isSigningOut.current = false
+        })
         setUser({ known: known && { ...known, by: null }, ended: null })
-        await api.call('DELETE /api/v1/session').finally(refresh)
+        refresh()
       },
       operate: (act) => (mayOperate(known) ? act() : setWaiting({ act })),
       waiting,

@@ -4,7 +4,13 @@ import { join, resolve } from 'node:path'
 import { connectionShares, descriptorLimit, descriptorOf, type HeldSockets } from '@windrose/answering'
 import type { Configuration } from '@windrose/config'
 import type { Server } from '@windrose/core'
-import { createControlServer, createMonitoringServer, type GuardRules, isLoopbackAddress } from '@windrose/core'
+import {
+  createControlServer,
+  createMonitoringServer,
+  type GuardRules,
+  isLoopbackAddress,
+  tokenFile,
+} from '@windrose/core'
 import { StartRefused } from '@windrose/snapshot'
 import { type Cancel, type Disk, loadText, watchFiles } from '@windrose/system'
 import type { FastifyInstance } from 'fastify'
@@ -68,8 +74,11 @@ export function createControl(
   const secured = apis.filter(({ place }) => !isLoopbackAddress(place.address)).map(({ http }) => http)
   const stopWatching = tls && followPair(server, tls, secured)
   let stopNoting: Cancel | undefined
-  const noteAddresses = (bound: readonly string[]): void => {
-    const urls = bound.map((address, i) => `${isLoopbackAddress(listen[i]!.address) ? 'http' : 'https'}://${address}`)
+  const urlsOf = (bound: readonly string[]): readonly string[] =>
+    bound
+      .slice(0, listen.length)
+      .map((address, i) => `${isLoopbackAddress(listen[i]!.address) ? 'http' : 'https'}://${address}`)
+  const noteAddresses = (urls: readonly string[]): void => {
     stopNoting?.()
     if (writeApiFile(server.stateDir, urls)) return
     stopNoting = server.host.clock.every(RETRY_MS, () => {
@@ -82,8 +91,9 @@ export function createControl(
       for (const { http, place, what, setting } of all) {
         bound.push(await listenHttp(http, place, { what, setting, held }))
         // At once, because a command may be waiting at this address already.
-        noteAddresses(bound.slice(0, listen.length))
+        noteAddresses(urlsOf(bound))
       }
+      logDashboard(server, present().url, urlsOf(bound))
       writeOwnFilePath(server.stateDir, resolve(server.served.current.compiled.configuration.file))
       return bound
     },
@@ -99,6 +109,18 @@ export function createControl(
       await Promise.all(all.map(({ http }) => http.close()))
     },
   }
+}
+
+/** Logs where to open the dashboard, and which file has the token. The sign-in page quotes the first words of the message. */
+function logDashboard({ log, stateDir }: Server, configured: string | undefined, bound: readonly string[]): void {
+  // A browser cannot open a wildcard address.
+  const own = bound.map((url) => url.replace(/\/\/(?:0\.0\.0\.0|\[::\]):/, '//localhost:'))
+  const urls = [...new Set(configured === undefined ? own : [configured, ...own])]
+  const file = tokenFile(stateDir)
+  log.info(
+    { component: 'server', event: 'dashboard_listening', urls, tokenFile: file },
+    `dashboard at ${urls.join(', ')}; sign in with the token in ${file}`,
+  )
 }
 
 /**
