@@ -1,6 +1,6 @@
-import type { FoundBody } from '@windrose/api'
+import type { FoundBody, IncidentBody } from '@windrose/api'
 import { countryCodes } from '@windrose/geo'
-import { nameCountry } from '@windrose/messages'
+import { findCountries, nameCountry } from '@windrose/messages'
 import { serviceOfId } from '@windrose/text'
 import { linkTo } from './route.ts'
 
@@ -11,14 +11,50 @@ export interface Hit {
   readonly link: string
 }
 
-const COUNTRIES_SHOWN = 5
+/** Of countries, and of incidents. */
+const SHOWN = 5
 
-/** What the server has found, and what the text itself stands for. Enter opens the first hit, so exact matches come first. */
-export function listHits(text: string, found: FoundBody | undefined): readonly Hit[] {
+/** The text to search for. A pasted URL stands for its host. */
+export function readSearch(typed: string): string {
+  const text = typed.trim()
+  const host = text.includes('://') ? URL.parse(text)?.hostname.replace(/^\[|\]$/g, '') : undefined
+  return host || text
+}
+
+/**
+ * What the server has found, and what the text itself stands for. Enter opens the first hit, so exact matches come first. `hasMore`
+ * is true if some matches are left out.
+ */
+export function listHits(
+  text: string,
+  found: FoundBody | undefined,
+  incidents: readonly IncidentBody[],
+): { readonly hits: readonly Hit[]; readonly hasMore: boolean } {
   const wanted = text.toLowerCase().replace(/\.$/, '')
-  const hits = [...hitsByForm(text), ...(found === undefined ? [] : hitsOfServer(found)), ...findCountries(wanted)]
+  const countries = findCountries(wanted, countryCodes()).map((code) => ({
+    kind: 'country',
+    text: nameCountry(code),
+    link: linkTo('explain', { client: code }),
+  }))
+  // A whole id is known by its form.
+  const reports = incidents.flatMap(({ id }) =>
+    id !== text && id.toLowerCase().includes(wanted) ? hitOfIncident(id) : [],
+  )
+  const hits = [
+    ...hitsByForm(text),
+    ...(found === undefined ? [] : hitsOfServer(found)),
+    ...countries.slice(0, SHOWN),
+    ...reports.slice(0, SHOWN),
+  ]
   const isExact = (hit: Hit): number => Number(hit.text.toLowerCase() === wanted)
-  return hits.toSorted((a, b) => isExact(b) - isExact(a))
+  return {
+    hits: hits.toSorted((a, b) => isExact(b) - isExact(a)),
+    hasMore: found?.hasMore === true || countries.length > SHOWN || reports.length > SHOWN,
+  }
+}
+
+function hitOfIncident(id: string): Hit {
+  return { kind: 'incident', text: `Open the report of ${id}`, link: linkTo('incident', { id }) }
 }
 
 /** Addresses, incident ids and the codes of whoami are known by their form. */
@@ -28,9 +64,7 @@ function hitsByForm(text: string): readonly Hit[] {
   ]
   if (/^(?:\d+(?:\.\d+){3}|[\da-f]*:[\da-f:.]+)(?:\/\d+)?$/i.test(text)) return explain('client', text)
   if (/^[\da-z]{4}(?:-[\da-z]{3,4}){2,4}$/i.test(text)) return explain('code', text.toUpperCase())
-  if (/^\S+-\d{8}T\d{6}Z$/.test(text))
-    return [{ kind: 'incident', text: `Open the report of ${text}`, link: linkTo('incident', { id: text }) }]
-  return []
+  return /^\S+-\d{8}T\d{6}Z$/.test(text) ? [hitOfIncident(text)] : []
 }
 
 function hitsOfServer({ sites, services, names, otherNames, endpoints }: FoundBody): readonly Hit[] {
@@ -48,14 +82,4 @@ function hitsOfServer({ sites, services, names, otherNames, endpoints }: FoundBo
       link: linkTo('service', { name: serviceOfId(id), endpoint: id }),
     })),
   ]
-}
-
-/** The country with this code, and then those with a word that begins with the text. */
-function findCountries(wanted: string): readonly Hit[] {
-  const codes = countryCodes()
-  const byCode = codes.filter((code) => code.toLowerCase() === wanted)
-  const byName = codes.filter((code) => ` ${nameCountry(code).toLowerCase()}`.includes(` ${wanted}`))
-  return [...new Set([...byCode, ...byName])]
-    .slice(0, COUNTRIES_SHOWN)
-    .map((code) => ({ kind: 'country', text: nameCountry(code), link: linkTo('explain', { client: code }) }))
 }

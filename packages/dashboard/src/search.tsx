@@ -1,7 +1,7 @@
 import type { JSX, TargetedKeyboardEvent } from 'preact'
 import { useEffect, useRef, useState } from 'preact/hooks'
 import { useResponse } from './client/use-response.ts'
-import { listHits } from './search-hits.ts'
+import { listHits, readSearch } from './search-hits.ts'
 
 /**
  * Lists results while the user types. The key `/` moves the focus here, the arrow keys move it through the results, and Enter opens
@@ -11,9 +11,10 @@ export function Search(): JSX.Element {
   const input = useRef<HTMLInputElement>(null)
   const [typed, setTyped] = useState('')
   const [isSubmitted, setSubmitted] = useState(false)
-  const text = typed.trim()
+  const text = readSearch(typed)
   const { body, error } = useResponse('GET /api/v1/find', text === '' ? undefined : { text })
-  const hits = text === '' ? [] : listHits(text, body)
+  const { body: past } = useResponse('GET /api/v1/incidents', text === '' ? undefined : { limit: 100 })
+  const { hits, hasMore } = text === '' ? { hits: [], hasMore: false } : listHits(text, body, past?.incidents ?? [])
   const type = (next: string): void => {
     setTyped(next)
     setSubmitted(false)
@@ -41,7 +42,7 @@ export function Search(): JSX.Element {
   // Enter may come before the results.
   useEffect(() => {
     if (isSubmitted && (body ?? error) !== undefined && hits[0] !== undefined) go(hits[0].link)
-  }, [isSubmitted, body, error])
+  }, [isSubmitted, body, error, past])
   const onKeyDown = (event: TargetedKeyboardEvent<HTMLFormElement>): void => {
     if (event.key === 'Escape') {
       type('')
@@ -85,6 +86,7 @@ export function Search(): JSX.Element {
                 </a>
               </li>
             ))}
+            {hasMore && <li class="faint">There are more matches: keep typing.</li>}
             {(hits.length === 0 || error !== undefined) && <li class="faint">{empty}</li>}
           </ul>
         )}

@@ -120,6 +120,7 @@ export const FoundBody = named('FoundBody', () =>
           isPassive: isPassive(),
         }),
       ),
+      hasMore: z.boolean().describe('true if a kind has more matches than are listed'),
     })
     .describe('Search results, at most 10 of each kind.'),
 )

@@ -26,25 +26,28 @@ export async function search({ host, served, fleet }: Server, text: string, sign
       all,
       (candidate) => isOfKind(candidate) && fits(candidate) && candidate.name.toLowerCase() !== exact?.name,
     )
-    return [...(exact !== undefined && isOfKind(exact) ? [exact] : []), ...others].slice(0, FOUND_SHOWN)
+    return [...(exact !== undefined && isOfKind(exact) ? [exact] : []), ...others]
   }
   // Built-in names, such as whoami and ACME challenges, belong to no configured service.
   const hasService = ({ service }: ZoneName): boolean => services[service] !== undefined
   const names = await findNames(steeredNames(zones), hasService)
   const otherNames = await findNames(zoneNames(zones), (candidate) => !hasService(candidate))
+  const foundSites = await take(slice, sites, ({ name, title = '' }) => fits({ name: `${name} ${title}` }))
+  const foundServices = await take(slice, services, fits)
+  const foundEndpoints = await take(slice, endpoints, ({ endpoint }) => fits({ name: endpoint.label }))
+  const first = <T>(all: readonly T[]): readonly T[] => all.slice(0, FOUND_SHOWN)
   return {
-    sites: (await take(slice, sites, ({ name, title = '' }) => fits({ name: `${name} ${title}` }))).map(
-      ({ name }) => name,
-    ),
-    services: (await take(slice, services, fits)).map(({ name }) => name),
-    names: names.map(({ name, service }) => ({ name, service: services[service]!.name })),
-    otherNames: otherNames.map(({ name }) => name),
-    endpoints: (await take(slice, endpoints, ({ endpoint }) => fits({ name: endpoint.label }))).map(({ endpoint }) => ({
+    sites: first(foundSites).map(({ name }) => name),
+    services: first(foundServices).map(({ name }) => name),
+    names: first(names).map(({ name, service }) => ({ name, service: services[service]!.name })),
+    otherNames: first(otherNames).map(({ name }) => name),
+    endpoints: first(foundEndpoints).map(({ endpoint }) => ({
       id: endpoint.id,
       verdict: VERDICT_WORDS[cellVerdict(healthOf(health, endpoint.index))]!,
       isDown: healthOf(health, endpoint.index).state === 'down',
       ...(healthOf(health, endpoint.index).state === 'passive' && { isPassive: true }),
     })),
+    hasMore: [foundSites, foundServices, names, otherNames, foundEndpoints].some(({ length }) => length > FOUND_SHOWN),
   }
 }
 
@@ -62,12 +65,12 @@ function lookUp(zones: ZoneSet, text: string): ZoneName | undefined {
   return kind === Found.outside || kind === Found.nxdomain ? undefined : { name: formatName(name), service }
 }
 
-/** The first matches. There may be a million candidates, so other work can run in between. */
+/** The first matches, one more than are shown. There may be a million candidates, so other work can run in between. */
 async function take<T>(slice: TimeSlice, all: Iterable<T>, fits: (element: T) => boolean): Promise<readonly T[]> {
   const found: T[] = []
   for (const element of all) {
     if (fits(element)) found.push(element)
-    if (found.length === FOUND_SHOWN) break
+    if (found.length > FOUND_SHOWN) break
     if (slice.isOver) await slice.next()
   }
   return found

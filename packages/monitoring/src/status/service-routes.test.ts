@@ -97,6 +97,18 @@ test('the search finds a name that a wildcard steers, and lists the typed name f
   ])
 })
 
+test('the search says when it leaves matches out', async () => {
+  const names = Array.from({ length: 11 }, (_, i) => `shop${i}: web`)
+  const find = async (count: number) => {
+    server.writeConfig(CONFIG.replace('www: web', names.slice(0, count).join(', ')))
+    expect((await api.post('/api/v1/reload')).statusCode).toBe(200)
+    const found = (await api.get('/api/v1/find?text=shop')).json()
+    return [found.names.length, found.hasMore]
+  }
+  expect(await find(10)).toEqual([10, false])
+  expect(await find(11)).toEqual([10, true])
+})
+
 test('a service without a healthy endpoint is listed before one that has lost more endpoints', async () => {
   const admin = 'services:\n  admin: { policy: failover, checks: [tcp], pools: { iad: [192.0.2.2] } }'
   server.writeConfig(CONFIG.replace('services:', admin).replace('iad: [192.0.2.2]\n', 'iad: [192.0.2.2, 192.0.2.9]\n'))
