@@ -41,6 +41,21 @@ async function openAndStopClock(url: string): Promise<void> {
   await untilLive()
 }
 
+test('ten tabs of one browser all load their data, and all follow a change', async () => {
+  const context = await browser.newContext()
+  context.setDefaultTimeout(120_000)
+  const tabs: Page[] = []
+  for (let i = 0; i < 10; i++) {
+    tabs.push(await context.newPage())
+    await openView(tabs[i]!, `${server.api}/#zones`)
+  }
+  const { revision } = JSON.parse((await server.verb('status', '--json')).output).config
+  server.write('windrose.yaml', server.read('windrose.yaml').replace('ttl: 30s', 'ttl: 31s'))
+  expect(await server.reload()).toBe(200)
+  for (const tab of tabs) await tab.locator('footer', { hasNotText: revision }).waitFor()
+  await context.close()
+})
+
 test('replaces a stream that has fallen silent, within 5 s after the path works again', async () => {
   await openAndStopClock(`${proxy.url}/#fleet`)
   proxy.fallSilent()
@@ -74,7 +89,7 @@ test('is back within 5 s of a server that was stopped for a minute', async () =>
 
 test('keeps a stream whose first event takes longer than the wait for its replacement', async () => {
   const held: Route[] = []
-  await page.route('**/api/v1/events', (route) => void held.push(route))
+  await page.route('**/api/v1/events*', (route) => void held.push(route))
   await stopClock(page)
   await page.goto(`${server.api}/#fleet`)
   await eventually(
@@ -90,7 +105,7 @@ test('keeps a stream whose first event takes longer than the wait for its replac
   )
   await held[0]!.continue()
   await untilHeading(page, 'This is the only server.')
-  expect(await page.evaluate('streams.map(({ readyState }) => readyState)')).toEqual([1, 2])
+  expect(await page.evaluate('streams.map(({ readyState }) => readyState === 2)')).toEqual([false, true])
 })
 
 test('repeats a request that got no response before the stream was replaced', async () => {

@@ -89,7 +89,7 @@ zones:
     )
     await page.goto(`${server.api}/#timeline`)
     await heading('No site went down since this server started')
-    await page.route('**/api/v1/events', (route) => route.abort())
+    await page.route('**/api/v1/events*', (route) => route.abort())
     await page.evaluate(`events.dispatchEvent(new Event('error'))`)
     const lasts = async (): Promise<readonly boolean[]> => {
       const { incidents } = (await (await fetchApi(`${server.api}/api/v1/incidents`)).json()) as IncidentsBody
@@ -99,7 +99,7 @@ zones:
     await eventually(lasts, ([isOpen]) => isOpen === true)
     failing.clear()
     await eventually(lasts, ([isOpen]) => isOpen === false)
-    await page.unroute('**/api/v1/events')
+    await page.unroute('**/api/v1/events*')
     await heading('se went down for web at')
   })
 

@@ -136,6 +136,8 @@ zones:
     await page.getByText('Affects 1 endpoint of 1 service: web.').waitFor()
     expect(await findBarriers(page)).toEqual([])
     await page.getByRole('button', { name: 'Drain fra', exact: true }).click()
+    await page.getByText(`use its own token in ${server.folder}/state/token`).waitFor()
+    await keepPicture(page, 'sign-in-dialog')
     const token = page.getByLabel('Token')
     await token.fill('wrong')
     await page.getByRole('button', { name: 'Sign in' }).last().click()
@@ -168,7 +170,7 @@ zones:
     await heading('web is served from fra and iad.')
     await page.getByRole('button', { name: 'Sign out' }).click()
     await heading('Sign in to see the dashboard.')
-    await page.getByText('windrose keys token NAME --role read').waitFor()
+    expect(await page.locator('main').innerText()).not.toContain(server.folder)
     await page.getByLabel('Token').fill(READ_TOKEN)
     await page.getByLabel('Token').press('Enter')
     await heading('web is served from fra and iad.')
@@ -225,7 +227,7 @@ zones:
     const held = new Promise<void>((resolve) => {
       release = resolve
     })
-    await other.route('**/api/v1/events', (route) => held.then(() => route.continue()))
+    await other.route('**/api/v1/events*', (route) => held.then(() => route.continue()))
     await other.goto(`https://127.0.0.1:${elsewhere}`)
     await other.locator('h1', { hasText: 'Sign in to see the dashboard.' }).waitFor()
     expect(await findBarriers(other)).toEqual([])

@@ -296,6 +296,7 @@ export const StatusBody = named('StatusBody', () =>
       networks: z
         .array(z.object({ prefix: z.string(), sites: z.array(z.string()), until: time, comment: z.string() }))
         .describe('the next 20 entries of geo.networks to expire'),
+      networksLeftOut: count.describe('further entries that will expire'),
       lastError: failure().exactOptional(),
     }),
     sites: z.array(SiteBody()),
@@ -350,7 +351,13 @@ export const STATUS_ROUTES = {
   'GET /api/v1/events': {
     summary: 'Stream the status, without endpoints, as server-sent events: after changes, and at least every 2 s',
     role: 'read',
-    input: z.strictObject({ team }),
+    input: z.strictObject({
+      team,
+      poll: z
+        .enum(['on', 'off'])
+        .default('off')
+        .describe('on or off; on sends the newest event unless Last-Event-ID names it, and ends the response'),
+    }),
     output: () => z.string(),
     errors: [404],
     type: 'text/event-stream',

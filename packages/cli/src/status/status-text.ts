@@ -104,6 +104,7 @@ function serverLines(status: StatusBody): readonly string[] {
       ({ prefix, sites, until, comment }) =>
         `network  ${prefix} goes to ${sites.join(', ')} until ${formatUtcTime(until)}${comment === '' ? '' : ` (${comment})`}`,
     ),
+    ...(status.geo.networksLeftOut > 0 ? [`network  and ${status.geo.networksLeftOut} more`] : []),
   ]
 }
 

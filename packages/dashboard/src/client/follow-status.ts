@@ -10,6 +10,8 @@ const STREAMS_MAX = 3
  * Receives the server's events, each with the whole status, until the returned function is called. `isFirst` marks the first event
  * of a stream. A stream that fails is replaced after a second. A silent stream may only be slow, so it stays open beside its
  * replacement, and the first one that delivers an event closes the others.
+ *
+ * A stream is a series of short requests, which the browser repeats. So it leaves the connections to other tabs.
  */
 export function followStatus(
   team: string | undefined,
@@ -27,8 +29,9 @@ export function followStatus(
     timer = setTimeout(connect, ms)
   }
   const connect = (): void => {
-    const stream = new EventSource(`/api/v1/events${team === undefined ? '' : `?${new URLSearchParams({ team })}`}`)
+    const stream = new EventSource(`/api/v1/events?${new URLSearchParams({ poll: 'on', ...(team && { team }) })}`)
     let isFirst = true
+    let hasResponse = false
     keep([...streams, stream].slice(-STREAMS_MAX))
     connectAfter(SILENT_MS)
     stream.addEventListener('status', ({ data }: MessageEvent<string>) => {
@@ -37,7 +40,15 @@ export function followStatus(
       onStatus(JSON.parse(data) as StatusBody, isFirst)
       isFirst = false
     })
+    stream.addEventListener('open', () => {
+      hasResponse = true
+    })
     stream.addEventListener('error', () => {
+      // The browser also reports the regular end of a response as an error.
+      if (hasResponse) {
+        hasResponse = false
+        return
+      }
       keep(streams.filter((other) => other !== stream))
       connectAfter(RETRY_MS)
       onFailure()

@@ -203,6 +203,7 @@ function Geography({ geo }: Pick<StatusBody, 'geo'>): JSX.Element {
             <small>{comment}</small>
           </li>
         ))}
+        {geo.networksLeftOut > 0 && <li class="faint">and {formatCount(geo.networksLeftOut, 'more network')}</li>}
       </ul>
     </section>
   )

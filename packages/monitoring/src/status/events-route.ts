@@ -7,6 +7,9 @@ import { formatControl, type StatusSummary } from './summary.ts'
 /**
  * Sends the status as server-sent events, for pages that stay open. Every event contains the whole status, so a client that was
  * disconnected has missed nothing. A stream ends as soon as `admit` throws for its request: sessions end and tokens are revoked.
+ *
+ * All tabs of a browser share six connections to a server, so the dashboard must not hold one. With `poll` each response ends at once,
+ * and its `retry` makes the browser's EventSource ask again (HTML standard, section 9.2.3).
  */
 export function addEventsRoute(
   server: Server,
@@ -18,12 +21,19 @@ export function addEventsRoute(
   let last = { mark: '', at: Number.NEGATIVE_INFINITY, transitions: 0, texts: new Map<string | undefined, Buffer>() }
   let restsUntil = Number.NEGATIVE_INFINITY
 
-  server.routes.add('GET /api/v1/events', async ({ team }, call) => {
+  server.routes.add('GET /api/v1/events', async ({ team, poll }, call) => {
     if (team !== undefined) requireTeam(server.served.current.compiled.configuration, team)
     // Without this header, nginx would buffer several kilobytes of events.
     call.reply.type('text/event-stream').header('x-accel-buffering', 'no')
-    return Readable.from(follow(call, team))
+    return Readable.from(poll === 'on' ? answerPoll(call, team) : follow(call, team))
   })
+
+  function answerPoll({ request }: Call, team: string | undefined): readonly (string | Buffer)[] {
+    const seen = request.headers['last-event-id']
+    if (seen === undefined || clock.monotonicMs() >= restsUntil) renew()
+    const id = String(last.at)
+    return [`retry: ${RETRY_MS}\nid: ${id}\n`, id === seen ? '\n' : textFor(formatControl(request.socket), team)]
+  }
 
   function renew(): void {
     const mark = markOf(server, incidents)
@@ -82,9 +92,11 @@ function markOf({ served, fleet, transitions, readiness }: Server, incidents: In
 
 const BEAT_MS = 2000
 const POLL_MS = 200
+/** The pause between two requests of a page. */
+const RETRY_MS = 500
 /** Each stream polls at its own times. When one has looked for changes, the others take its result for this long. */
 const REST_MS = 150
 /** Every page answers an event with several requests. While a large site fails, the probes need that processor time. */
 const REST_PER_TRANSITION_MS = 20
-/** After that the page must connect again. So a proxy in front of the server checks its user again. */
+/** After that the client must connect again. So a proxy in front of the server checks its user again. */
 const STREAM_MS = 600_000

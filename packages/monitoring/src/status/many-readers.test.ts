@@ -1,6 +1,6 @@
 import { setImmediate } from 'node:timers/promises'
 import { LossPredictor } from '@windrose/guarantees'
-import { openApi } from '@windrose/server/testing/control-api'
+import { AUTHORIZED, openApi } from '@windrose/server/testing/control-api'
 import { CONFIG, openFixture, type ServerFixture } from '@windrose/server/testing/server'
 import { Verdict } from '@windrose/steering'
 import { SharedMemory } from '../../../store/src/testing/memory-store.ts'
@@ -107,4 +107,21 @@ test('ten dashboards share a few events while a thousand endpoints fall, and all
   expect(await open()).toEqual([1001])
   leave.abort()
   await time.advance(200)
+})
+
+test('a poll ends at once, and repeats no event that the caller has', async () => {
+  const api = await openApi(server)
+  const time = performance.now()
+  const clock = jest.spyOn(performance, 'now').mockReturnValue(time)
+  const poll = async (id?: string) =>
+    (await api.get('/api/v1/events?poll=on', { ...AUTHORIZED, ...(id && { 'last-event-id': id }) })).body
+  const [, id] = /^retry: 500\nid: (.+)\nevent: status\ndata: \{.+\}\n\n$/.exec(await poll())!
+  const repeated = await poll(id)
+  clock.mockReturnValue(time + 2001)
+  const later = await poll(id)
+  const refused = await api.get('/api/v1/events?poll=yes')
+  await api.close()
+  expect(repeated).toBe(`retry: 500\nid: ${id}\n\n`)
+  expect(later).toContain('event: status')
+  expect(refused.statusCode).toBe(400)
 })

@@ -75,7 +75,7 @@ export function buildSummary(
     threads: answering?.threads().map(threadBody) ?? [],
     geo: {
       databases: geography.databases.map((database) => databaseBody(database, nowMs)),
-      networks: endingNetworks(configuration, nowMs),
+      ...endingNetworks(configuration, nowMs),
       ...(loadStatus.lastGeoFailure === undefined ? {} : { lastError: failureBody(loadStatus.lastGeoFailure) }),
     },
     // The prober counts in a thread of its own, and its first numbers come two seconds after the start.
@@ -86,17 +86,17 @@ export function buildSummary(
 function endingNetworks(
   { geo, sites }: Pick<Configuration, 'geo' | 'sites'>,
   nowMs: number,
-): StatusBody['geo']['networks'] {
-  return geo.rules
+): Pick<StatusBody['geo'], 'networks' | 'networksLeftOut'> {
+  const ending = geo.rules
     .flatMap(({ until, ...rule }) => (until === undefined || until <= nowMs ? [] : [{ ...rule, until }]))
     .sort((a, b) => a.until - b.until)
-    .slice(0, NETWORKS_SHOWN)
-    .map(({ prefix, until, comment, ...rule }) => ({
-      prefix: formatPrefix(prefix),
-      sites: rule.sites.map((site) => sites[site]!.name),
-      until: formatTime(until),
-      comment,
-    }))
+  const networks = ending.slice(0, NETWORKS_SHOWN).map(({ prefix, until, comment, ...rule }) => ({
+    prefix: formatPrefix(prefix),
+    sites: rule.sites.map((site) => sites[site]!.name),
+    until: formatTime(until),
+    comment,
+  }))
+  return { networks, networksLeftOut: ending.length - networks.length }
 }
 
 const NETWORKS_SHOWN = 20
