@@ -9,7 +9,7 @@ import type { Browser, Page } from 'playwright-core'
 import { openBrowser } from '../../bench/src/measure/open-browser.ts'
 import { type Authority, createAuthority } from '../../packages/agent/src/testing/certificates.ts'
 import { freePort } from '../../packages/store/src/testing/free-port.ts'
-import { findBarriers, keepPicture, openPage, textOf, untilHeading } from '../support/browser.ts'
+import { findBarriers, keepPicture, openPage, openView, textOf, untilHeading } from '../support/browser.ts'
 import { headersOf, startServer, type TestServer } from '../support/server.ts'
 import { WebProxy } from '../support/web-proxy.ts'
 import { FILES } from '../support/zone.ts'
@@ -106,6 +106,41 @@ test('a user signs in over TLS at another address, and drains a site under their
   await button('Sign out').click()
   await untilHeading(page, 'Sign in to see the dashboard.')
   expect(await page.getByRole('dialog').count()).toBe(0)
+})
+
+test('the log names each address of the dashboard in a form that a browser opens', () => {
+  const { port } = new URL(remote)
+  expect(server.running.output).toContain(`dashboard at ${server.api}, https://localhost:${port}; sign in with`)
+})
+
+test('a sign-in over TLS and through a proxy serves ten tabs, and a sign-out in one ends it in all', async () => {
+  const context = await browser.newContext({ ignoreHTTPSErrors: true })
+  context.setDefaultTimeout(120_000)
+  const first = await context.newPage()
+  await first.goto(proxy.url)
+  await first.getByLabel('Token').fill(ALICE)
+  await first.getByLabel('Token').press('Enter')
+  await first.locator('.who', { hasText: 'alice' }).waitFor()
+  for (let i = 1; i < 10; i++) await openView(await context.newPage(), `${proxy.url}/#zones`)
+  await first.getByRole('button', { name: 'Sign out' }).click()
+  await untilHeading(first, 'Sign in to see the dashboard.')
+  for (const tab of context.pages().slice(1))
+    await tab.getByRole('dialog', { name: 'Your session has ended' }).waitFor()
+  expect(await context.cookies()).toEqual([])
+  await context.close()
+})
+
+test('a sign-out that a proxy cannot pass on leaves the user signed in, and says so', async () => {
+  await page.goto(proxy.url)
+  await enterToken(ALICE)
+  await button('Sign out').waitFor()
+  proxy.refuse = (response) => response.writeHead(502).end()
+  await button('Sign out').click()
+  expect(await textOf(page.getByRole('alert'))).toBe('Sign-out failed: the server returned status 502.')
+  await button('Cancel').click()
+  proxy.refuse = undefined
+  await page.reload()
+  await page.locator('.who', { hasText: 'alice' }).waitFor()
 })
 
 test('a token with a character such as € is called wrong, and the server is not blamed', async () => {

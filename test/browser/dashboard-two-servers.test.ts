@@ -90,6 +90,35 @@ test('Traffic shows the sum of both servers on each of them', async () => {
   }
 })
 
+test('Traffic merges the lists of both servers, and keeps the queries of one that is lost', async () => {
+  await ask(two, 'admin', 3)
+  await page.goto(`${first.api}/#traffic`)
+  await untilHeading(page, '15 queries in the last hour, on 2 servers.')
+  await two.halt()
+  for (const span of ['hour', 'day', 'week']) {
+    await page.goto(`${first.api}/#traffic?span=${span}`)
+    await untilHeading(page, `15 queries in the last ${span}, on 2 servers.`)
+    expect(await textOf(section('Services').locator('tbody'))).toMatch(/^web\s+12\s+80 %\s+admin\s+3\s+20 %$/)
+    await page.locator('figcaption', { hasText: 'fra' }).waitFor()
+    await keepPicture(page, `two-traffic-${span}`)
+  }
+  await two.start()
+})
+
+test('a page that loses its server links to the same view on the other one', async () => {
+  await page.goto(`${first.api}/#fleet`)
+  await untilHeading(page, 'Both servers are in sync.')
+  await openView(page, `${first.api}/#service?name=admin`)
+  await page.route(`${first.api}/api/**`, (route) => route.abort())
+  const link = page.getByRole('link', { name: 'Switch to two/ns1' })
+  await link.waitFor()
+  await keepPicture(page, 'two-switch')
+  await link.click()
+  await page.unroute(`${first.api}/api/**`)
+  await page.getByText('Served by two/ns1').waitFor()
+  await untilHeading(page, 'admin is served from fra.')
+})
+
 test('the strip has a bar for each day in its place, also for days that only the other server has counted', async () => {
   await two.halt()
   const files = new DayFiles(
@@ -120,6 +149,22 @@ test('the strip has a bar for each day in its place, also for days that only the
   // 65 minutes of 60 hours were lost.
   expect(await textOf(strip)).toMatch(/^web\s+98\.\d+ %/)
   await keepPicture(page, 'days')
+})
+
+test("a service's page has the same days on both servers, and they fit on a phone", async () => {
+  const phone = await browser.newPage({ viewport: { width: 390, height: 844 } })
+  phone.setDefaultTimeout(120_000)
+  for (const server of [first, two]) {
+    await signIn(phone, server)
+    await openView(phone, `${server.api}/#service?name=web`)
+    const bars = phone.locator('.days .day')
+    await bars.and(phone.locator('.poor')).first().waitFor()
+    const classes = await bars.evaluateAll((all) => all.map(({ className }) => className).join())
+    expect(classes).toContain('day none,day good,day fair,day none,day poor,day none')
+    expect(await phone.evaluate('document.documentElement.scrollWidth')).toBe(390)
+  }
+  await keepPicture(phone, 'two-service-days')
+  await phone.close()
 })
 
 test('the IPv6 map of a service without IPv6 says why it is grey', async () => {
