@@ -21,7 +21,7 @@ import type { SavedFleet } from './state/make-saved-fleet.ts'
 import { makeSavedFleet } from './state/make-saved-fleet.ts'
 import { dropOldOverloads } from './state/old-overloads.ts'
 import type { RestoredFleet } from './state/read-saved-fleet.ts'
-import { dropOutdatedDown, recallDown } from './state/recall-down.ts'
+import { recallDown } from './state/recall-down.ts'
 import { StateSaver } from './state/state-saver.ts'
 import { paceSteps } from './step-pace.ts'
 import type { EndpointIndex } from './table/endpoint-index.ts'
@@ -104,9 +104,7 @@ export class Fleet implements FleetView {
     })
     const { replicator, peers, parts, uptimes } = this.replication
     this.parts = parts
-    const memory =
-      options.stores.length > 0 ? saved?.prober : dropOutdatedDown(saved?.prober, endpointIndex, this.verdicts)
-    this.#prober = options.startProber(recallDown(memory, endpointIndex, this.verdicts), stepSoon)
+    this.#prober = options.startProber(recallDown(saved?.prober, endpointIndex, this.verdicts), stepSoon)
     this.#voteCounter = new VoteCounter(self, this.#prober, this.replication, contact)
     this.#announcer = new Announcer(replicator, this.#prober, peers, options)
     this.#targets = new TargetDistributor(replicator, this.#prober)

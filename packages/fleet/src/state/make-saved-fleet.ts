@@ -8,6 +8,7 @@ import type { SavedRecords } from '../verdicts/records/saved-records.ts'
 import { saveRecords } from '../verdicts/records/saved-records.ts'
 import type { SavedOverloads } from '../verdicts/unreliable/overloads.ts'
 import type { SavedPushes } from '../votes/pushes.ts'
+import { presentMemory } from './recall-down.ts'
 
 /** Makes the content of the state file in short steps. All but the records is read in the last step, so it is up to date. */
 export function* makeSavedFleet(
@@ -24,7 +25,7 @@ export function* makeSavedFleet(
     ...instructions.saved,
     pushes: fleet.pushes.save(fleet.endpointIndex, now),
     shares: fleet.capacity.state,
-    prober: prober.memory(),
+    prober: presentMemory(prober, fleet.endpointIndex.list),
     exchange: replication.replicator.memory(),
     roster: fleet.roster.saved,
     zones: replication.zones.marks,

@@ -1,10 +1,11 @@
 import { createTargetList, TargetState } from '@windrose/health'
-import { dropOutdatedDown } from './recall-down.ts'
+import { presentMemory } from './recall-down.ts'
 
-test('a lone server that stops just after a recovery does not take the endpoint down again at its start', () => {
+test('a server that stops just after a recovery does not take the endpoint down again at its start', () => {
   const list = createTargetList(['dead', 'recovered'])
-  const verdicts = { memoryOf: (id) => ({ verdict: id === 'web/recovered' ? TargetState.up : TargetState.down }) }
-  const index = { list, endpointsOf: list.ids.map((id) => [{ id: `web/${id}` }]) }
-  const { down } = dropOutdatedDown({ down: ['dead', 'recovered', 'of a source'] }, index, verdicts)
-  expect(down).toEqual(['dead', 'of a source'])
+  const prober = {
+    memory: () => ({ down: ['dead', 'recovered', 'of a source'] }),
+    states: ({ ids }) => Uint8Array.from(ids, (id) => (id === 'dead' ? TargetState.down : TargetState.up)),
+  }
+  expect(presentMemory(prober, list).down).toEqual(['dead', 'of a source'])
 })

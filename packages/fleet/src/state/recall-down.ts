@@ -1,5 +1,5 @@
-import type { ProberMemory } from '@windrose/agent'
-import { findFront, positionsIn, TargetState } from '@windrose/health'
+import type { Prober, ProberMemory } from '@windrose/agent'
+import { findFront, isUpState, positionsIn, type TargetIds, TargetState } from '@windrose/health'
 import type { EndpointIndex, IndexedEndpoint } from '../table/endpoint-index.ts'
 import type { Verdicts } from '../verdicts/verdicts.ts'
 
@@ -33,17 +33,13 @@ export function recallDown(
 }
 
 /**
- * Returns the saved memory of a prober without the "down" of targets whose endpoints were all up. The memory comes from another thread, and
- * can be a moment older than the verdicts. Call it only for a server without stores: in a fleet, others may have outvoted that "down".
+ * The memory of a prober, for the state file. It comes from another thread, and can be seconds older than the states that made the
+ * verdicts. After a crash, the "down" of a target that has recovered since would be a new failure.
  */
-export function dropOutdatedDown(
-  memory: ProberMemory | undefined,
-  { list, endpointsOf }: Pick<EndpointIndex, 'list' | 'endpointsOf'>,
-  verdicts: Pick<Verdicts, 'memoryOf'>,
-): ProberMemory | undefined {
-  const isOutdated = (target: string): boolean => {
-    const endpoints = endpointsOf[positionsIn(list).get(target) ?? -1] ?? []
-    return endpoints.length > 0 && endpoints.every(({ id }) => verdicts.memoryOf(id).verdict === TargetState.up)
-  }
-  return memory?.down === undefined ? memory : { ...memory, down: memory.down.filter((id) => !isOutdated(id)) }
+export function presentMemory(prober: Pick<Prober, 'memory' | 'states'>, list: TargetIds): ProberMemory | undefined {
+  const memory = prober.memory()
+  if (memory?.down === undefined) return memory
+  const states = prober.states(list)
+  const hasRecovered = (id: string): boolean => isUpState(states[positionsIn(list).get(id) ?? -1] ?? TargetState.none)
+  return { ...memory, down: memory.down.filter((id) => !hasRecovered(id)) }
 }
