@@ -157,8 +157,8 @@ ${fleet.health(vantage)}
     await problems.locator('summary').first().click()
     expect(await textOf(problems)).toContain('Restore the site')
     expect(await problems.textContent()).not.toContain('docs/')
-    // Cached answers have expired, but the users of admin still get errors.
-    await page.locator('.felt li', { hasText: 'caches expired' }).waitFor()
+    // The other services have failed over, but the users of admin still get errors.
+    await page.locator('.felt li', { hasText: 'still in the answers of admin' }).waitFor()
     expect(await textOf(page.locator('.felt li').first())).toMatch(/^Errors\s+Ongoing for .+ Users of admin$/)
     expect(await textOf(page.locator('.answer'))).not.toMatch(/\b(?:over|lasted|ended)\b/i)
     await page.locator('tr', { hasText: 'no healthy endpoint' }).waitFor()

@@ -15,16 +15,6 @@ export function timeBetween(began: BoundsBody, ended: BoundsBody | string): Dura
   return { least: span(began.latest, earliest, 0), most: span(began.earliest, latest, Infinity) }
 }
 
-/** For how long new connections could fail in an outage: until caches had expired, or the site worked again. */
-export function failoverTime(
-  { began, ended }: { readonly began: BoundsBody; readonly ended: BoundsBody | null },
-  cachesExpireAt: string,
-): DurationBounds {
-  const cached = timeBetween(began, cachesExpireAt)
-  const down = ended === null ? cached : timeBetween(began, ended)
-  return { least: Math.min(cached.least, down.least), most: Math.min(cached.most, down.most) }
-}
-
 /** Formats a duration within bounds: `35 s to 41 s`, `at least 3 min 2 s`. The bounds are rounded outwards, so that they stay true. */
 export function formatDurationBounds({ least, most }: DurationBounds): string {
   const low = secondsWords(Math.floor(least / 1000))

@@ -9,9 +9,11 @@ interface Departure {
 
 const TOGETHER_MS = 5000
 
-/** When the site left the answers of its services, oldest first. Empty for a record without such times. */
+/** When the site left the answers of its services, oldest first. It has not left those in which some clients still get it. */
 export function departuresOf({ services }: Pick<IncidentBody, 'services'>): readonly Departure[] {
-  const left = services.flatMap(({ service, leftAt }) => (leftAt == null ? [] : { service, at: leftAt }))
+  const left = services.flatMap(({ service, leftAt, keptAt }) =>
+    leftAt == null || keptAt ? [] : { service, at: leftAt },
+  )
   const groups: { at: string; services: string[] }[] = []
   let since = -Infinity
   for (const { service, at } of left.sort((a, b) => a.at.localeCompare(b.at))) {

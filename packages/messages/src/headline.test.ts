@@ -45,7 +45,7 @@ function problem(kind: string, subject: string): StatusBody['problems'] {
 test('a fenced area belongs to the service that its problem names', () => {
   const [ill] = problem('service_unhealthy', 'Europe')
   const problems = ['web', 'other'].map((service) => ({ ...ill!, service }))
-  expect(strandedBy(incidentAt(), { problems })).toEqual([{ subject: 'Europe', service: 'web' }])
+  expect(strandedBy([incidentAt()], { problems })).toEqual([{ subject: 'Europe', service: 'web' }])
 })
 
 test.each<[string, Headline, boolean, string, string]>([
@@ -343,4 +343,13 @@ test('the lead does not say that all endpoints are up while some fail their prob
 test('the lead counts the drains and the lost sites that it does not name', () => {
   expect(answer({ sites, overrides: Array(5).fill(drain) }).lead).toMatch(/ Also in force: 3 more drains\.$/)
   expect(answer({ sites: lost, incidents, causes: Array(3).fill(causes[0]) }).lead).toContain('Also lost: 1 more site.')
+})
+
+test('of the services without a healthy endpoint, the one with most queries comes first', () => {
+  const queries = { canary: 100, web: 1000 }
+  const services = Object.entries(queries).map(([service, units]) => {
+    return { service, moved: [], weighted: { by: 'queries', units, moved: [] } }
+  })
+  const problems = Object.keys(queries).map((subject) => ({ kind: 'service_unhealthy', subject }))
+  expect(strandedBy([incidentAt('fra', { services })], { problems })[0].subject).toBe('web')
 })

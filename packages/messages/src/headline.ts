@@ -74,9 +74,9 @@ function judgeStatus(status: Summary): Headline {
     const subjects = new Set(unhealthy.map(({ subject }) => subject))
     const isAll = status.team === undefined && status.services.every(({ name }) => subjects.has(name))
     const effect = `users${isAll ? '' : ` of ${formatList([...subjects])}`} reach no healthy site`
-    const caused = new Set(incidents.flatMap((incident) => strandedBy(incident, status)).map(({ subject }) => subject))
-    const isCaused = caused.size === subjects.size
-    return afterOutage(status, effect, describeProblem(unhealthy[0]!), isCaused)
+    const caused = strandedBy(incidents, status)
+    const busiest = unhealthy.find(({ subject }) => subject === caused[0]?.subject) ?? unhealthy[0]!
+    return afterOutage(status, effect, describeProblem(busiest), caused.length === subjects.size)
   }
   const total = sumEndpoints(sites)
   if (status.team !== undefined && total.total === 0) return calmHeadline(status)
@@ -133,15 +133,19 @@ function judgeStatus(status: Summary): Headline {
   return calmHeadline(status)
 }
 
-/** The services of an incident, or their fenced areas, that have no healthy endpoint now. */
+/** The services of incidents, or their fenced areas, that have no healthy endpoint now. The service with most queries comes first. */
 export function strandedBy(
-  incident: IncidentBody,
+  incidents: readonly IncidentBody[],
   { problems }: Pick<StatusBody, 'problems'>,
 ): readonly { readonly subject: string; readonly service: string }[] {
-  const down = new Set(presentExtent(incident).down)
-  return problems.flatMap(({ kind, subject, service = subject }) =>
-    kind === 'service_unhealthy' && down.has(service) ? { subject, service } : [],
-  )
+  const down = new Set(incidents.flatMap((incident) => presentExtent(incident).down))
+  const counted = incidents.flatMap(ongoingServices).filter(({ weighted }) => weighted?.by === 'queries')
+  const queries = new Map(counted.map(({ service, weighted }) => [service, weighted!.units]))
+  return problems
+    .flatMap(({ kind, subject, service = subject }) =>
+      kind === 'service_unhealthy' && down.has(service) ? { subject, service } : [],
+    )
+    .sort((a, b) => (queries.get(b.service) ?? 0) - (queries.get(a.service) ?? 0))
 }
 
 function calmHeadline({ sites, problems, notes, overrides, config, now, team }: Summary): Headline {

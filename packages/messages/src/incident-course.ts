@@ -18,6 +18,12 @@ export function errorsOf({ errors, firstFailureAt, cachesExpireAt, upAt }: Incid
   return readSpans(errors ?? [{ from: firstFailureAt, to: cachesExpireAt }], upAt)
 }
 
+/** When the last cached answers with the site expire while it is down, in epoch milliseconds. After a recovery they do no harm. */
+export function expiriesOf(incident: IncidentBody): readonly number[] {
+  const outages = outagesOf(incident)
+  return errorsOf(incident).flatMap(({ to: at }) => (outages.some(({ from, to }) => from < at && at < to) ? at : []))
+}
+
 function readSpans(periods: NonNullable<IncidentBody['errors']>, upAt: string | null): readonly IncidentTimeSpan[] {
   const read = (time: string | null): number => (time === null ? Infinity : Date.parse(time))
   return periods.map(({ from, to }) => ({ from: read(from), to: Math.min(read(to), read(upAt)) }))

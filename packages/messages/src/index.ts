@@ -25,7 +25,7 @@ export {
 } from './explain-headline.ts'
 export type { Headline } from './headline.ts'
 export { statusHeadline, strandedBy } from './headline.ts'
-export { errorsOf, formatRerouted, movedShare, outagesOf } from './incident-course.ts'
+export { errorsOf, expiriesOf, formatRerouted, movedShare, outagesOf } from './incident-course.ts'
 export type { SiteFacts } from './incident-extent.ts'
 export {
   formatExtent,

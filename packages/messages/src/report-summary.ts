@@ -1,7 +1,8 @@
 import type { IncidentReportBody } from '@windrose/api'
 import { formatCount, formatList, formatNumber } from '@windrose/text'
-import { type DurationBounds, failoverTime, formatDurationBounds, timeBetween } from './bounds.ts'
+import { type DurationBounds, formatDurationBounds, timeBetween } from './bounds.ts'
 import { formatClock } from './clock.ts'
+import { effectOf, type OutageEffect } from './outage-effect.ts'
 
 /** The answer to "who was affected, and for how long?", in sentences whose number does not grow with the services. */
 export interface ReportSummary {
@@ -15,12 +16,16 @@ export interface ReportSummary {
 /** The first lines of the report of an incident, for the command and the dashboard. */
 export function reportSummary(report: IncidentReportBody): ReportSummary {
   const { title, services, downAt, upAt, reason } = report
-  const isOngoing = services.some(({ outages }) => outages.some(({ ended }) => ended === null))
-  const open = isOngoing ? 'The incident is ongoing.' : 'No server has recorded an end.'
+  const ends = services.flatMap(({ outages }) => outages.map(({ ended }) => ended))
+  const works = ends.length > 0 && ends.every((ended) => ended?.latest)
+  const stopped = works
+    ? 'The site passes its checks again, but the incident is still open.'
+    : 'It is not known when the site recovered.'
+  const open = ends.includes(null) ? 'The incident is ongoing.' : stopped
   const end = upAt === null ? open : `The incident ended at ${formatClock(upAt, Date.parse(downAt))}.`
   return {
     heading: `Site ${title} failed for ${nameServices(services)}, detected on ${downAt.slice(0, 10)} at ${downAt.slice(11, 19)} UTC.`,
-    effects: [...unserved(report), ...rerouted(report), ...answered(report), `First error: ${reason}. ${end}`],
+    effects: [...unserved(report), ...failed(report), ...answered(report), `First error: ${reason}. ${end}`],
     gaps: [...missingRecords(report), ...missingLoss(report), ...report.notes],
   }
 }
@@ -32,14 +37,9 @@ export function formatRoughCount(count: number): string {
 
 const NAMED = 3
 
-function nameServices(services: IncidentReportBody['services']): string {
-  return services.length > NAMED
-    ? formatCount(services.length, 'service')
-    : formatList(services.map(({ service }) => service))
-}
-
-function longestFirst(a: DurationBounds, b: DurationBounds): number {
-  return b.most - a.most || b.least - a.least
+function nameServices(services: readonly { readonly service: string }[]): string {
+  const names = [...new Set(services.map(({ service }) => service))]
+  return names.length > NAMED ? formatCount(names.length, 'service') : formatList(names)
 }
 
 function unserved({ services, now }: IncidentReportBody): readonly string[] {
@@ -68,29 +68,31 @@ function unserved({ services, now }: IncidentReportBody): readonly string[] {
   return more > 0 ? [...lines, `${formatCount(more, 'more group')} of clients had no healthy address.`] : lines
 }
 
-function rerouted({ services }: IncidentReportBody): readonly string[] {
+function failed({ services, now }: IncidentReportBody): readonly string[] {
+  const effects = services.flatMap((service) =>
+    service.outages.flatMap((outage) => effectOf(service, outage, now) ?? []),
+  )
   // Where the site was only a standby, no answer named it and no client moved.
-  const used = services.filter((service) => service.answers !== 0 || service.moved?.moved.length !== 0)
-  const moved = used.filter(({ outages }) => outages.some(({ left }) => left !== null))
-  const failovers = moved
-    .flatMap(({ service, outages }) =>
-      outages.flatMap((outage) =>
-        outage.cachesExpireAt === null ? [] : { service, ...failoverTime(outage, outage.cachesExpireAt) },
-      ),
-    )
-    .sort(longestFirst)
-  if (failovers.length === 0) return []
-  const slowest = failovers[0]!
-  const quickest = failovers.at(-1)!
-  const took =
-    formatDurationBounds(slowest) === formatDurationBounds(quickest)
-      ? formatDurationBounds(slowest)
-      : `${formatDurationBounds(slowest)} at worst (${slowest.service}), and ${formatDurationBounds(quickest)} at best (${quickest.service})`
+  const idle = new Set(
+    services.flatMap(({ service, answers, moved }) => (answers === 0 && moved?.moved.length === 0 ? service : [])),
+  )
+  const stuck = effects.filter(({ isFailover }) => !isFailover)
+  const moved = effects.filter(({ isFailover, service }) => isFailover && !idle.has(service))
   const again = services.filter(({ outages }) => outages.length > 1)
   return [
-    `DNS failed over for ${nameServices(moved)}. New connections of rerouted clients could fail for ${took}.`,
-    ...(again.length === 0 ? [] : [`The site failed more than once for ${nameServices(again)}.`]),
-  ]
+    stuck.length > 0 &&
+      `DNS ran out of healthy sites for ${nameServices(stuck)}. In all, new connections could fail for ${formatEffects(stuck)}.`,
+    moved.length > 0 &&
+      `DNS failed over for ${nameServices(moved)}. New connections of rerouted clients could fail for ${formatEffects(moved)}.`,
+    again.length > 0 && `The site failed more than once for ${nameServices(again)}.`,
+  ].filter((line) => line !== false)
+}
+
+function formatEffects(effects: readonly OutageEffect[]): string {
+  const sorted = effects.toSorted((a, b) => b.most - a.most || b.least - a.least)
+  const [worst, best] = [sorted[0]!, sorted.at(-1)!]
+  const [long, short] = [formatDurationBounds(worst), formatDurationBounds(best)]
+  return long === short ? long : `${long} at worst (${worst.service}), and ${short} at best (${best.service})`
 }
 
 function answered({ services, servers }: IncidentReportBody): readonly string[] {

@@ -1,8 +1,9 @@
 import type { DestinationsBody, IncidentReportBody } from '@windrose/api'
 import { formatCount, formatFirst, formatPercent } from '@windrose/text'
 import { formatEstimateNote, formatTimeLost } from './availability-words.ts'
-import { failoverTime, formatDurationBounds, formatTimeBounds, timeBetween } from './bounds.ts'
+import { formatDurationBounds, formatTimeBounds, timeBetween } from './bounds.ts'
 import { formatClock } from './clock.ts'
+import { effectOf } from './outage-effect.ts'
 import { formatRoughCount } from './report-summary.ts'
 
 /** A part of the report of an incident. All its texts are plain, and may come from users. */
@@ -28,7 +29,7 @@ export function reportTables(report: IncidentReportBody): readonly ReportTable[]
       headings: SERVICE_HEADINGS,
       rows: services.flatMap((service) => serviceRows(service, day, now)),
       notes: [
-        'Left answers: on the first and the last server. Failover: from the failure until caches had expired or the site was up again.',
+        'Left answers: on the first and the last server. Could fail for: while answers or caches had the site, or no site was healthy.',
         'Estimates (~): the answers that named the failed site, and the shares of the service that moved.',
         ...(shortened.length === 0 ? [] : [`Not listed: ${formatFirst(shortened, 5)}.`]),
       ],
@@ -55,19 +56,13 @@ export function reportTables(report: IncidentReportBody): readonly ReportTable[]
 function unservedTable({ services, now }: IncidentReportBody, day: number): readonly ReportTable[] {
   const periods = services.flatMap(({ unserved }) => unserved)
   if (periods.length === 0) return []
-  const wereCached = periods.some(({ cachesExpireAt }) => cachesExpireAt !== undefined)
-  const rows = periods.map(({ clients, began, ended, cachesExpireAt = null }) => [
+  const rows = periods.map(({ clients, began, ended }) => [
     clients,
     formatDurationBounds(timeBetween(began, ended ?? now)),
     formatTimeBounds(began, day),
     ended === null ? 'not yet' : formatTimeBounds(ended, day),
-    ...(wereCached ? [expiryWords(cachesExpireAt, day, now)] : []),
   ])
-  const headings = ['Clients of', 'For', 'Began', 'Ended', ...(wereCached ? ['Caches expired'] : [])]
-  const notes = wereCached
-    ? ['Caches expired: another site recovered first, and clients could have this one until then.']
-    : []
-  return [{ title: 'No healthy address', headings, rows, notes }]
+  return [{ title: 'No healthy address', headings: ['Clients of', 'For', 'Began', 'Ended'], rows, notes: [] }]
 }
 
 /** The table of services has the destinations that never changed. */
@@ -118,7 +113,7 @@ const SERVICE_HEADINGS = [
   'Last seen up',
   'Left answers',
   'Caches expired',
-  'Failover',
+  'Could fail for',
   'Up again',
   'Answers',
   'Clients went to',
@@ -129,32 +124,27 @@ const ENDS = { removed: 'removed', emptied: 'no endpoints', forced: 'forced up' 
 type Service = IncidentReportBody['services'][number]
 
 /** A row for each outage. The estimates cover all of them, so only the first row has them. */
-function serviceRows(
-  { service, outages, answers, moved, destinations = [], endedAs }: Service,
-  day: number,
-  now: string,
-): string[][] {
+function serviceRows(report: Service, day: number, now: string): string[][] {
+  const { service, outages, answers, moved, destinations = [], endedAs } = report
   const estimates = [
     answers === null ? 'unknown' : answers === 0 ? '0' : `~${formatRoughCount(answers)}`,
     destinations.length > 1 ? 'changed: see below' : movedWords(destinations[0] ?? moved),
   ]
   if (outages.length === 0) return [[service, ...Array<string>(5).fill('unknown'), ...estimates]]
-  return outages.map(({ began, ended, isPartial, left, cachesExpireAt: expiry }, i) => {
+  return outages.map((outage, i) => {
+    const { began, ended, isPartial, left, keptAt, cachesExpireAt: expiry } = outage
+    const effect = effectOf(report, outage, now)
     const how = endedAs !== undefined && i === outages.length - 1 ? `no: ${ENDS[endedAs]} ` : ''
     return [
       isPartial ? `${service} (partly up)` : service,
       began.earliest === null ? 'unknown' : formatClock(began.earliest, day),
-      left === null ? 'no better site' : formatTimeBounds(left, day),
-      expiryWords(expiry, day, now),
-      expiry === null ? '-' : formatDurationBounds(failoverTime({ began, ended }, expiry)),
+      left === null ? 'no better site' : `${formatTimeBounds(left, day)}${keptAt ? ', not for all clients' : ''}`,
+      expiry === null ? '-' : `${expiry > now ? 'due ' : ''}${formatClock(expiry, day)}`,
+      effect === undefined ? '-' : formatDurationBounds(effect),
       ended === null ? 'not yet' : `${how}${formatTimeBounds(ended, day)}`,
       ...(i === 0 ? estimates : ['', '']),
     ]
   })
-}
-
-function expiryWords(expiry: string | null, day: number, now: string): string {
-  return expiry === null ? '-' : `${expiry > now ? 'due ' : ''}${formatClock(expiry, day)}`
 }
 
 function movedWords(move: Pick<DestinationsBody, 'by' | 'moved'> | null): string {

@@ -60,8 +60,38 @@ test('the times without an address add up, and have no upper bound if some are l
 
 test('a record without times claims nothing about clients', () => {
   const old = { upAt: null, services: [reroutedAt('web', 0, { outages: [], answers: null, moved: null })] }
-  expect(effectsOf(old)).toEqual(['First error: timeout. No server has recorded an end.'])
+  expect(effectsOf(old)).toEqual(['First error: timeout. It is not known when the site recovered.'])
   expect(linesOf('Services', old)[0]).toBe(`web${' | unknown'.repeat(7)}`)
+})
+
+test('an open incident of a site that works again says so', () => {
+  expect(effectsOf({ upAt: null }).at(-1)).toMatch(
+    /The site passes its checks again, but the incident is still open\.$/,
+  )
+})
+
+/** The last other site of api fails at a second, and the site is in the answers from 4 s later until its recovery. */
+function returnedAt(at, more = {}) {
+  const [outage] = stranded('api').outages
+  const unserved = [{ clients: 'api', began: within(at, at + 4), ended: outage.ended }]
+  return { services: [stranded('api', { outages: [{ ...outage, keptAt: second(at + 8), ...more }], unserved })] }
+}
+
+test('a site that returns to the answers has not failed over, and has one figure for all the time in which clients had it', () => {
+  expect(effectsOf(returnedAt(20)).slice(0, 2)).toEqual([
+    'Clients of api had no healthy address for 2 min 36 s to 2 min 47 s.',
+    'DNS ran out of healthy sites for api. In all, new connections could fail for 2 min 56 s to 3 min 7 s.',
+  ])
+  expect(linesOf('Services', returnedAt(20))[0]).toContain('| no better site | - | 2 min 56 s to 3 min 7 s |')
+  const gaps = [{ from: second(44), to: second(128) }]
+  expect(effectsOf(returnedAt(120, { gaps }))[1]).toContain('could fail for 96 s to 111 s.')
+})
+
+test('sites that fail together have only the time without a healthy address, even if one left the answers', () => {
+  for (const report of [returnedAt(1), returnedAt(1, { left: within(9, 9), cachesExpireAt: second(19) })]) {
+    expect(effectsOf(report).join(' ')).not.toMatch(/failed over|could fail/)
+    expect(linesOf('Services', report)[0].split(' | ')[4]).toBe('-')
+  }
 })
 
 test('caches that have yet to expire, and a pool that was only forced up, are not reported as over', () => {

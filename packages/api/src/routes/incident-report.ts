@@ -47,14 +47,23 @@ const period = () =>
     ended: BoundsBody().nullable().describe('from the last failed probe, to the verdict "up"; null while it lasts'),
   })
 
+/** Since when clients get a pool although it is down. */
+export const keptAt = () =>
+  time.exactOptional().describe('present if the site is, or was at last, in some answers although down: since when')
+
 const outage = () =>
   period().extend({
     isPartial: z.boolean().describe('true if the pool always had endpoints up, but too few'),
     left: BoundsBody()
       .nullable()
       .describe(
-        'when the first and the last server took the site out of the answers, for all clients that had a better one; null if none had',
+        'when the first and the last server took the site out of the answers, for all clients that had a better one; null if none had, or if all got the site back',
       ),
+    keptAt: keptAt(),
+    gaps: z
+      .array(z.object({ from: time, to: time }))
+      .exactOptional()
+      .describe('times in which no cache had the site, before it returned to the answers although down'),
     cachesExpireAt: time
       .nullable()
       .describe('the last of those times plus the longest TTL of the answers; null if no client had the site'),

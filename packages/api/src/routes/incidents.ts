@@ -2,7 +2,7 @@ import * as z from 'zod'
 import { type BodyOf, named, type RouteTable } from '../route.ts'
 import { teamName } from './changes/rollouts.ts'
 import { limit, moment, time } from './fields.ts'
-import { DestinationsBody, endedAs, IncidentReportBody, moved, weighted } from './incident-report.ts'
+import { DestinationsBody, endedAs, IncidentReportBody, keptAt, moved, weighted } from './incident-report.ts'
 
 const periods = () =>
   z.array(z.object({ from: time, to: time.nullable().describe('null while no end is known') })).exactOptional()
@@ -39,7 +39,8 @@ export const IncidentBody = named('IncidentBody', () =>
           leftAt: time
             .nullable()
             .exactOptional()
-            .describe('when the site first left the answers of this service; null if no client had a better one'),
+            .describe('when the site first left the answers of this service; null if no client has a better one'),
+          keptAt: keptAt(),
           isUnreliable: z
             .literal(true)
             .exactOptional()
@@ -71,7 +72,7 @@ export const IncidentBody = named('IncidentBody', () =>
           answersChangedAt: time.nullable().describe('null while it answers differently from this server'),
         }),
       ),
-      cachesExpireAt: time.describe('when the last cached answer that points to the site expires'),
+      cachesExpireAt: time.describe('when the cached answers expire from before the site last left the answers'),
       outages: periods().describe(
         'the last 50 periods in which the site failed for some service, by the verdicts; absent in a notification, and if the record does not say',
       ),

@@ -41,6 +41,13 @@ const site = () =>
     up: count.describe('endpoints that are up by the present votes, and not drained'),
     down: count,
     passive: count.optional().describe('they do not count as down; absent if there are none'),
+    flapping: count.optional().describe('those of the endpoints up that are flapping; absent if there are none'),
+    standby: count
+      .nullable()
+      .exactOptional()
+      .describe(
+        'present if no client gets the site now: 1 if it is next, 2 if it follows then, and so on; null if no client would get it',
+      ),
     isAvoided: z.literal(true).exactOptional().describe('present if the pool is unreliable, and clients get others'),
   })
 const sites = () => z.array(site()).describe('the sites where the service has endpoints')

@@ -33,14 +33,19 @@ test('a site leaves the answers of each service at its own time, and never those
   const left = Object.entries({ billing: 40, web: 14, api: 16 }).map(([service, at]) => {
     return { service, moved: null, leftAt: second(at) }
   })
-  const tax = { service: 'tax', moved: null, leftAt: null, unserved: ['tax'] }
-  const rowsOf = (services) => incidentRows(incidentAt('fra', { services, servers: [] })).slice(1)
-  expect(rowsOf([...left, tax])).toEqual([
+  const tax = { service: 'tax', moved: null, leftAt: null, keptAt: second(14), unserved: ['tax'] }
+  const rowsOf = (services, to) =>
+    incidentRows(incidentAt('fra', { services, servers: [], errors: [{ from: second(4), to }] }))
+  const departures = [
     [second(16), 'site fra left the answers of web, api'],
     [second(40), 'site fra left the answers of billing'],
-    [second(44), 'last cached answers with site fra expire; clients of tax had no healthy address'],
+  ]
+  expect(rowsOf(left, second(44)).slice(1)).toEqual([
+    ...departures,
+    [second(44), 'last cached answers with site fra expire'],
   ])
-  expect(rowsOf([tax])).toEqual([])
+  const [start, ...later] = rowsOf([...left, tax], null)
+  expect([start[2], later]).toEqual(['clients of tax had no healthy address', departures])
 })
 
 test('clients that were rerouted twice have a row for each time, and the start names no later destination', () => {

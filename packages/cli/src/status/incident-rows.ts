@@ -1,11 +1,11 @@
 import type { IncidentBody } from '@windrose/api'
 import {
   departuresOf,
+  expiriesOf,
   formatExtent,
   formatIncident,
   formatRerouted,
   largestMove,
-  outagesOf,
   stagesOf,
 } from '@windrose/messages'
 import { paint } from '@windrose/terminal'
@@ -35,7 +35,7 @@ export function reportHint({ id }: IncidentBody): string {
 export function incidentRows(
   incident: IncidentBody,
 ): readonly (readonly [at: string, text: string, ...below: string[]])[] {
-  const { site, servers, downAt, cachesExpireAt, full, upAt, rerouted } = incident
+  const { site, servers, downAt, full, upAt, rerouted } = incident
   const isOver = upAt !== null
   const [first, ...later] = stagesOf(incident)
   const services = incident.services.flatMap(
@@ -48,13 +48,16 @@ export function incidentRows(
     },
   )
   const moves = rerouted === undefined || rerouted.periods.length < 2 ? [] : rerouted.periods
-  const recoveredAt = outagesOf(incident).at(-1)?.to ?? Infinity
   const failed = `${first.down.length === 0 ? 'the failed endpoints of ' : ''}site ${site}`
   const unserved = incident.services.flatMap((service) => service.unserved ?? [])
-  const but = unserved.length === 0 ? '' : `; clients of ${formatFirst(unserved, 5)} had no healthy address`
-  const hasStayed = incident.services.every(({ leftAt }) => leftAt === null)
+  const stranded = unserved.length === 0 ? [] : [`clients of ${formatFirst(unserved, 5)} had no healthy address`]
   return [
-    [downAt, paint('red', formatIncidentLine({ ...incident, services, upAt: null })), reportHint(incident)],
+    [
+      downAt,
+      paint('red', formatIncidentLine({ ...incident, services, upAt: null })),
+      ...stranded,
+      reportHint(incident),
+    ],
     ...later.map((stage) => [stage.at, paint('red', `site ${site} ${formatExtent(stage)}`)] as const),
     // The time of a server is that of its first service. The others follow as their checks fail.
     ...servers.flatMap(({ server, answersChangedAt }): [string, string][] => {
@@ -66,9 +69,9 @@ export function incidentRows(
       ({ at, services: left }) => [at, `${failed} left the answers of ${formatFirst(left, 5)}`] as const,
     ),
     ...moves.map((period) => [period.from, `site ${site}: ${formatRerouted(rerouted!.service, period)}`] as const),
-    ...(hasStayed || recoveredAt < Date.parse(cachesExpireAt)
-      ? []
-      : [[cachesExpireAt, `last cached answers with ${failed} expire${but}`] as const]),
+    ...expiriesOf(incident).map(
+      (at) => [new Date(at).toISOString(), `last cached answers with ${failed} expire`] as const,
+    ),
     ...periods(full).flatMap(({ site: name, since, until }): [string, string][] => [
       [since, paint('yellow', `site ${name} is over capacity`)],
       ...(until === null ? [] : [[until, `site ${name} is within capacity again`] as [string, string]]),

@@ -2,7 +2,6 @@ import { type CauseBody, type StatusBody, seeRemedies } from '@windrose/api'
 import {
   connectedClientsIn,
   countAlive,
-  departuresOf,
   formatLosses,
   hasErrors,
   nextLosses,
@@ -63,7 +62,7 @@ export function remedyLines({ causes, problems, incidents }: StatusBody): readon
 export function connectionLines(status: StatusBody): readonly string[] {
   const staying = connectedClientsIn(status)
   if (staying !== undefined) return [paint('yellow', staying)]
-  const hasMoved = status.incidents.some((incident) => departuresOf(incident).length > 0)
+  const hasMoved = status.incidents.some(({ services }) => services.some(({ leftAt }) => leftAt))
   return hasMoved ? ['DNS moves only new connections'] : []
 }
 

@@ -1,18 +1,18 @@
 import type { ServicesBody, StatusBody } from '@windrose/api'
 import { countAlive, failingNotes, shownCounts } from '@windrose/messages'
 import { listHarms, type UserHarm } from '../incident/harms.ts'
+import { rolesOf, type SiteRoles } from '../service/site-roles.ts'
 
 type Listed = ServicesBody['services'][number]
 
 /** How a service is served now. */
-export interface ServiceState {
+export interface ServiceState extends Omit<SiteRoles, 'flapping'> {
   /** An index into `SERVICE_STATES`. */
   readonly state: number
-  /** The sites with an endpoint in service, and the others. */
-  readonly serving: readonly string[]
+  /** The sites without an endpoint in service. */
   readonly missing: readonly string[]
-  /** Whether the first site gets all clients, and the next one only if the first fails. */
-  readonly isInOrder: boolean
+  /** Whether its policy is a failover, and it has no site left to fail over to. */
+  readonly lacksFallback: boolean
   /** What users lack; empty if all have a healthy address. */
   readonly harm: string
 }
@@ -69,8 +69,10 @@ function situationOf(
   harms: readonly UserHarm[],
   noted: string | undefined,
 ): ServiceState {
-  const serving = sites.flatMap(({ site, up, isAvoided }) => (up > 0 && !isAvoided ? site : []))
-  const missing = sites.flatMap((pool) => (countAlive(pool) > 0 && !pool.isAvoided ? [] : pool.site))
+  const { serving, fallbacks, flapping } = rolesOf(sites)
+  const missing = sites
+    .flatMap((pool) => (countAlive(pool) > 0 && !pool.isAvoided && !flapping.includes(pool.site) ? [] : pool.site))
+    .filter((site) => !serving.includes(site))
   const own = harms.filter(({ service }) => service === name)
   const unserved = own.flatMap(({ kind, subject }) => (kind === 'service_unhealthy' ? subject : []))
   let harm = ''
@@ -84,5 +86,6 @@ function situationOf(
   else if (noted === 'path_broken') harm = 'some locations cannot reach an address'
   else if (noted !== undefined) harm = 'answers with a failing address'
   const state = [harm !== '', missing.length > 0, countAlive(endpoints) < endpoints.total, true].indexOf(true)
-  return { state, serving, missing, isInOrder: policy.includes('failover'), harm }
+  const lacksFallback = policy.includes('failover') && serving.length === 1 && fallbacks.length === 0
+  return { state, serving, fallbacks, missing, lacksFallback, harm }
 }

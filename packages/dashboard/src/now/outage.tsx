@@ -33,7 +33,7 @@ interface IncidentsProps {
  * may come back by itself and fail again.
  */
 function Remedies({ incidents, status }: IncidentsProps): JSX.Element | null {
-  const [stranded] = incidents.flatMap((incident) => strandedBy(incident, status))
+  const [stranded] = strandedBy(status.incidents, status)
   const { mayOverride } = useRights(status)
   const offers = incidents.flatMap((incident) => offerDrains(incident, status, mayOverride))
   const titleOf = titlesOf(status.sites)

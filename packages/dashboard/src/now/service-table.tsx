@@ -5,7 +5,6 @@ import type { JSX } from 'preact'
 import { useResponse } from '../client/use-response.ts'
 import { useFirstRows } from '../common/first-rows.tsx'
 import { linkTo } from '../route.ts'
-import { markAvoided } from '../service/avoided-sites.ts'
 import { describeRest } from '../service/headline.ts'
 import { describeRate } from '../service/hour-chart.tsx'
 import { Chip } from '../sites/site-table.tsx'
@@ -31,7 +30,7 @@ export function ServiceTable({ status, mark, colours }: ServiceTableProps): JSX.
   const ill = status.services.filter(
     ({ name, endpoints }) => countAlive(endpoints) < endpoints.total && !listed.has(name),
   )
-  const groups = groupServices(markAvoided(body?.services ?? [], status), status)
+  const groups = groupServices(body?.services ?? [], status)
   const [shown, more] = useFirstRows(groups, Math.max(SHOWN, groups.filter(({ harm }) => harm !== '').length), 'rows')
   const countIn = (state: number): number =>
     groups.flatMap((group) => (group.state === state ? group.members : [])).length
@@ -113,23 +112,21 @@ function GroupRow({ members, endpoints, ...situation }: ServiceGroup & Coloured)
 /** With more sites than this, their number is shown instead of their names. */
 const MAX = 6
 
-function Serving({ serving, missing, isInOrder, harm, colours }: ServiceState & Coloured): JSX.Element {
-  const [first, ...later] = isInOrder ? serving : []
-  const shown = first === undefined ? serving : [first]
+function Serving({ serving, fallbacks, missing, lacksFallback, harm, colours }: ServiceState & Coloured): JSX.Element {
   return (
     <>
-      {shown.length > MAX
-        ? formatCount(shown.length, 'site')
-        : shown.map((site) => (
+      {serving.length > MAX
+        ? formatCount(serving.length, 'site')
+        : serving.map((site) => (
             <span key={site} class="goes">
               <Chip colour={colours.get(site)} />
               {site}
             </span>
           ))}
       {harm !== '' && <div class="harm">{harm}</div>}
-      {later.length > 0 && <small>fallback: {formatList(later)}</small>}
+      {fallbacks.length > 0 && <small>fallback: {formatList(fallbacks)}</small>}
       {missing.length > 0 && <small>out of service: {formatList(missing)}</small>}
-      {first !== undefined && later.length === 0 && <small class="harm">no fallback</small>}
+      {lacksFallback && <small class="harm">no fallback</small>}
     </>
   )
 }

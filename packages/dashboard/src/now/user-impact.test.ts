@@ -43,7 +43,7 @@ test('the reaction of DNS has the time of the slowest service, and none if no cl
   const dns = (...times) =>
     rows(50, { services: times.map((leftAt) => ({ service: 'web', moved: null, leftAt })) }).at(-1)
   expect(dns(second(34), second(14), null)).toMatch(/^DNS: Last failover at 11:12:34/)
-  expect(dns(null)).toBe('DNS: Not rerouted: no client has a better site')
+  expect(dns(null)).toBe('DNS: In the answers: no client has a better site')
 })
 
 test('errors that begin again get a bar of their own, and end when the clients have a healthy site', () => {

@@ -45,7 +45,6 @@ export function userImpact(
   const part =
     move === undefined ? 'Some clients' : `${formatPercent(move.share)} of ${WEIGHT_WORDS[move.by]} of ${move.service}`
   const extent = move?.share === 0 ? 'Few or no clients' : move ? `Up to ${part}` : part
-  const isOver = expire <= now
   const titleOf = titlesOf(sites)
   const ongoing = (from: number): string => `Ongoing for ${formatRoughDuration(now - from)}.`
   const full = [...new Set(incident.full.map(({ site }) => site))].map((site): UserImpact => {
@@ -68,7 +67,7 @@ export function userImpact(
     ({ server }) => !servers.some(({ vantage, name, state }) => state === 'silent' && server === `${vantage}/${name}`),
   )
   const waiting = alive.filter(({ answersChangedAt }) => answersChangedAt === null).length
-  const stranded = strandedBy(incident, status).map(({ subject }) => subject)
+  const stranded = strandedBy([incident], status).map(({ subject }) => subject)
   const errors = errorsOf(incident).map(({ from, to }): Bar => ({ from, to: Math.min(to, now), kind: 'bad' }))
   const latest = errors.at(-1)
   // A server that has not reacted still answers with the site, and a stored record may lack the times without an address.
@@ -93,6 +92,9 @@ export function userImpact(
       detail: to === now ? part : '',
     }),
   )
+  const kept = incident.services.flatMap((hurt) => (hurt.keptAt && !hurt.now && !hurt.isFlapping ? hurt.service : []))
+  const expiring = expire <= now ? 'caches expired' : `caches expire in ${formatRoughDuration(expire - now)}`
+  const caches = kept.length > 0 ? `still in the answers of ${formatList(kept, 3)}` : expiring
   const cachedUntil = Math.min(expire, errors.find(({ to }) => to >= left)?.to ?? left)
   return [
     {
@@ -104,7 +106,7 @@ export function userImpact(
     ...rerouted,
     ...full,
     hasStayed
-      ? { name: 'DNS', bars: [], verdict: 'Not rerouted:', detail: 'no client has a better site' }
+      ? { name: 'DNS', bars: [], verdict: 'In the answers:', detail: 'no client has a better site' }
       : {
           name: 'DNS',
           bars: [
@@ -112,12 +114,7 @@ export function userImpact(
             { from: left, to: cachedUntil, kind: 'cached' },
           ],
           verdict: `${last === undefined ? 'First' : 'Last'} failover at ${formatClock(left, now)},`,
-          detail:
-            waiting > 0
-              ? `${waiting} of ${alive.length} servers pending`
-              : isOver
-                ? 'caches expired'
-                : `caches expire in ${formatRoughDuration(expire - now)}`,
+          detail: waiting > 0 ? `${waiting} of ${alive.length} servers pending` : caches,
         },
   ]
 }

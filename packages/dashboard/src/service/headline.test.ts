@@ -61,3 +61,13 @@ test('the lead counts the degraded and the disputed endpoints that it does not n
   expect(lead).toContain('Also degraded: 3 more endpoints.')
   expect(lead).toContain('Also unreachable from some vantages: 3 more endpoints.')
 })
+
+test('a service is served from the sites that clients get, and names its fallbacks in their order', () => {
+  const sites = Object.entries({ fra: 2, sin: 1, iad: undefined, ord: null }).map(([site, standby]) => {
+    return { site, endpoints: 1, up: 1, down: 0, standby }
+  })
+  expect(serviceHeadline({ service: 'api', sites, endpoints: [] }, String)).toEqual({
+    heading: 'api is served from iad.',
+    lead: 'Fallback: sin, then fra. No endpoint is down.',
+  })
+})

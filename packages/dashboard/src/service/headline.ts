@@ -1,5 +1,6 @@
 import type { ServiceBody, ServicesBody, StatusBody } from '@windrose/api'
 import { formatCount, formatList, formatNumber } from '@windrose/text'
+import { rolesOf } from './site-roles.ts'
 
 /** Describes which sites serve a service, and what is unusual about its endpoints. */
 export function serviceHeadline(
@@ -15,7 +16,8 @@ export function serviceHeadline(
   if (sites.length === 0 && endpoints.length === 0) {
     return { heading: `${service} has no endpoints of its own.`, lead: 'The configuration and the sources list none.' }
   }
-  const serving = sites.filter(({ up, isAvoided }) => up > 0 && !isAvoided).map(({ site }) => titleOf(site))
+  const { serving, fallbacks, flapping } = rolesOf(sites)
+  const list = (names: readonly string[]): string => formatList(names.map(titleOf))
   const down = sites.reduce((sum, site) => sum + site.down, 0)
   const passive = sites.reduce((sum, site) => sum + (site.passive ?? 0), 0)
   const places = sites.flatMap((site) => (site.down > 0 ? titleOf(site.site) : []))
@@ -23,6 +25,7 @@ export function serviceHeadline(
   const degraded = endpoints.filter(({ flags }) => flags.includes('degraded'))
   const isDrained = endpoints.some(({ verdict, flags }) => verdict === 'up' && flags.includes('drained'))
   const sentences = [
+    ...(fallbacks.length === 0 ? [] : [`Fallback: ${fallbacks.map(titleOf).join(', then ')}.`]),
     down === 0
       ? 'No endpoint is down.'
       : `${formatCount(down, 'endpoint')} at ${formatList(places)} ${down === 1 ? 'is' : 'are'} down.`,
@@ -50,7 +53,7 @@ export function serviceHeadline(
     heading:
       serving.length === 0
         ? `${service} has ${isDrained ? 'only drained endpoints' : passive > 0 ? 'no active endpoint' : 'no healthy endpoint'}.`
-        : `${service} is served from ${formatList(serving)}.`,
+        : `${service} is served from ${list(serving)}${flapping.length === 0 ? '' : `, and not from ${list(flapping)} because of flapping`}.`,
     lead: sentences.join(' '),
   }
 }

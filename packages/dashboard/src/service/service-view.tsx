@@ -13,7 +13,6 @@ import { listHarms } from '../incident/harms.ts'
 import { colourSites } from '../map/site-colours.ts'
 import { linkTo } from '../route.ts'
 import { Chip } from '../sites/site-table.tsx'
-import { markAvoided } from './avoided-sites.ts'
 import { describeRest, serviceHeadline } from './headline.ts'
 import { ServiceCharts } from './service-charts.tsx'
 
@@ -37,7 +36,7 @@ export function ServiceView({ status, asked }: ServiceViewProps): JSX.Element {
   const headline =
     body === undefined
       ? { heading: `Service ${name}`, lead: error ?? 'Loading …' }
-      : serviceHeadline(markAvoided([body], status)[0]!, titlesOf(status.sites), status.problems, status.notes)
+      : serviceHeadline(body, titlesOf(status.sites), status.problems, status.notes)
   const counts = status.services.find((service) => service.name === name)?.endpoints
   const { mayOverride } = useRights(status)
   const colours = colourSites(status.sites)

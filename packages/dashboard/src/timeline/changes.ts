@@ -1,6 +1,7 @@
 import type { AuditBody, IncidentBody, TransitionBody } from '@windrose/api'
 import {
   departuresOf,
+  expiriesOf,
   formatClock,
   formatDrained,
   formatExtent,
@@ -119,7 +120,7 @@ function describeIncident(
   actions: TimelineHistory['actions'],
   now: number,
 ): readonly TimelineEvent[] {
-  const { site, reason, firstFailureAt, downAt, cachesExpireAt, full, upAt, isRemoved, rerouted } = incident
+  const { site, reason, firstFailureAt, downAt, full, upAt, isRemoved, rerouted } = incident
   const names = incident.services.map(({ service }) => service)
   const change = (
     at: string | number,
@@ -147,9 +148,6 @@ function describeIncident(
   const outages = outagesOf(incident)
   const extent = outages.length === 0 ? { down: [], partial: [], flapping: names } : { ...first, down }
   const endedAt = upAt === null ? Infinity : Date.parse(upAt)
-  const expiry = Date.parse(cachesExpireAt)
-  // After a recovery, cached answers do no harm.
-  const mattered = outages.some(({ from, to }) => from < expiry && expiry < to)
   return [
     change(firstFailureAt, site, 'first failed a check'),
     change(downAt, site, `${formatExtent(extent)}: ${reason}`, true, firstMove?.text),
@@ -170,9 +168,7 @@ function describeIncident(
       names: services,
       series: incident.id,
     })),
-    ...(expiry < now && mattered && incident.services.some(({ leftAt }) => leftAt !== null)
-      ? [change(cachesExpireAt, 'Cached answers', `for ${site} have expired`)]
-      : []),
+    ...expiriesOf(incident).flatMap((at) => (at < now ? change(at, 'Cached answers', `for ${site} have expired`) : [])),
     // A site at its limit may be full many times in a minute.
     ...full
       .filter(({ site: name }, i) => full.findIndex((fullSite) => fullSite.site === name) === i)

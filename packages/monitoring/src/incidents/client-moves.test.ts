@@ -60,3 +60,14 @@ test('a computation that fails does not stop the others', async () => {
   of.mockRejectedValueOnce(new Error('the thread has ended'))
   expect(await follow('ab')).toBe('b')
 })
+
+test('the moves of all failed services are asked for at once, and are kept if the outage ends before they are computed', async () => {
+  const { follow, of } = open()
+  const slow = Promise.withResolvers()
+  of.mockImplementation(({ service }) => slow.promise.then(() => ({ service, moves: [] })))
+  await follow('ab')
+  expect(of).toHaveBeenCalledTimes(2)
+  const later = follow('')
+  slow.resolve()
+  expect(await later).toBe('ab')
+})

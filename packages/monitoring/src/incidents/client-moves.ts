@@ -52,7 +52,8 @@ export class MovedClientsFinder {
     // Services that keep changing must not keep the others waiting.
     const fresh = due.filter((name) => !this.#computed.has(name))
     const batches = fresh.length > FEW ? [due] : [...new Set([...fresh, ...due])].slice(0, FEW).map((name) => [name])
-    for (const names of batches) if (!lifecycle.stopping.aborted) await this.#computeTogether(names)
+    // Each task takes the present answers at once: the first one after a start can outlast a short outage.
+    if (!lifecycle.stopping.aborted) await Promise.all(batches.map((names) => this.#computeTogether(names)))
     this.#onComputed()
     // During an outage the probes need the processor more.
     if (due.length > FEW) await clock.sleep(Math.min(REST_MAX_MS, REST * (clock.monotonicMs() - startedAt)))
@@ -68,7 +69,7 @@ export class MovedClientsFinder {
     const at = this.#server.fleet.clock.timeMs()
     const shares = await this.#shares.of(asked).catch(() => undefined)
     if (shares === undefined || !isComputed(shares)) return
-    const wanted = new Set(names.filter((name) => this.#computed.has(name)))
+    const wanted = new Set(names)
     for (const computed of shares.services ?? [shares])
       if (wanted.has(computed.service)) this.known.set(computed.service, { ...computed, at })
   }

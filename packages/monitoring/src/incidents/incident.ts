@@ -113,22 +113,25 @@ function toHurtServiceBody(hurt: HurtService): IncidentBody['services'][number] 
     moved = null,
     joinedAt,
     partialUntil,
-    outages: [first] = [],
+    outages = [],
     unserved = [],
     periodsLeftOut: _,
     overAs: __,
     destinations = [],
     ...service
   } = hurt
+  const last = outages.at(-1)
+  const leftAt = last?.leftAt && outages.find((outage) => outage.leftAt)?.leftAt
   return {
     ...service,
     moved,
     ...(destinations.length > 1 && { movedAt: formatTime(destinations.at(-1)!.from) }),
     ...(joinedAt !== undefined && { joinedAt: formatTime(joinedAt) }),
     ...(partialUntil !== undefined && { partialUntil: formatTimeOrNull(partialUntil ?? undefined) }),
-    ...(first !== undefined && { leftAt: formatTimeOrNull(first.leftAt) }),
-    ...(hurt.outages?.at(-1)?.isUnreliable && { isUnreliable: true }),
-    ...(hurt.outages?.at(-1)?.isIdle && { isIdle: true }),
+    ...(last !== undefined && { leftAt: formatTimeOrNull(leftAt) }),
+    ...(last?.keptAt !== undefined && { keptAt: formatTime(last.keptAt) }),
+    ...(last?.isUnreliable && { isUnreliable: true }),
+    ...(last?.isIdle && { isIdle: true }),
     ...(unserved.length > 0 && { unserved: [...new Set(unserved.map(({ clients }) => clients))] }),
   }
 }

@@ -16,9 +16,25 @@ function play(...steps) {
   }, {})
 }
 
-test('a site has left the answers when its last kind of client has, even if some return later', () => {
-  const leftAt = (...reaches) => play(...reaches.map((reach, i) => [10 * (i + 1), { reach }])).outages[0].leftAt
-  expect([leftAt(1, 1), leftAt(0.5, 0.5), leftAt(0.5, 0, 1, 0)]).toEqual([undefined, 10, 20])
+const answered = (...reaches) =>
+  play(...reaches.map((reach, i) => [10 * (i + 1), { reach, usualReach: 1, ttlMs: 4 }])).outages[0]
+
+test('a site has left the answers when its last kind of client has, and only while it is out of them', () => {
+  const outages = [answered(1, 1), answered(0.5, 0.5), answered(0, 1), answered(0, 0.5), answered(0.5, 0, 1, 0)]
+  expect(outages.map(({ leftAt, keptAt }) => [leftAt, keptAt])).toEqual([
+    [undefined, 10],
+    [10, 10],
+    [undefined, 20],
+    [10, 20],
+    [40, undefined],
+  ])
+})
+
+test('an outage keeps each time in which no cache had the site before it returned', () => {
+  expect(answered(0, 0.5, 1, 0, 0, 1).gaps).toEqual([
+    { from: 14, to: 20 },
+    { from: 44, to: 60 },
+  ])
 })
 
 test('an outage takes the reason of another place when that arrives, and keeps it', () => {

@@ -34,11 +34,15 @@ export interface PoolOutage extends IncidentPeriod, Cause {
   readonly isDown: boolean
   /** Whether it has enough endpoints up now, but is avoided as unreliable. */
   readonly isUnreliable?: boolean
-  /** The lowest `reach` of the pool so far, and when it fell to that. `leftAt` is absent while all its usual clients get the site. */
+  /** The `reach` of the pool, and when it last fell. `leftAt` is absent while all its usual clients get the site. */
   readonly reach: number
-  readonly leftAt?: number
+  readonly leftAt?: number | undefined
+  /** Present while some clients get the pool although it is down: since when. */
+  readonly keptAt?: number | undefined
+  /** The times in which no cache had the pool before it returned to the answers, oldest first. */
+  readonly gaps?: readonly { readonly from: number; readonly to: number }[]
   /** Whether no client would get the pool even if it were up, as with a standby. */
-  readonly isIdle?: boolean
+  readonly isIdle?: boolean | undefined
   /** That of the pool when it left the answers. */
   readonly ttlMs: number
 }
@@ -143,23 +147,33 @@ function followOutages(
     return [...earlier, end(open, open.isUnreliable ? { earliest: null, latest: at } : recoveryOf('pool'))]
   }
   if (open === undefined && pool.isKeptOut) return known
-  const { reach } = pool
   const { isUnreliable: _, ...outage } = open ?? beginOutage(pool, at)
   const isDown = pool.isKeptOut ? outage.isDown : pool.failure === 'down'
   // The share of failed probes becomes more exact with time.
   const cause = (open?.awaitsReason || (open?.isPartial && pool.isUnreliable)) && pool.cause
-  const left = reach < outage.reach && { reach, leftAt: at, ttlMs: pool.ttlMs }
   return [
     ...earlier,
     {
-      ...outage,
+      ...followAnswers(outage, pool, at),
       ...cause,
       isDown,
       isPartial: outage.isPartial && !isDown,
-      ...left,
       ...(pool.isUnreliable && { isUnreliable: true }),
     },
   ]
+}
+
+/** A pool that is down returns to the answers when clients have no better one. One with endpoints up returns with these, and harms nobody. */
+function followAnswers(outage: PoolOutage, pool: PoolHarm, at: number): PoolOutage {
+  const { reach, ttlMs, failure } = pool
+  const keptAt = reach === 0 ? undefined : (outage.keptAt ?? (failure === 'down' ? at : undefined))
+  const known = keptAt === outage.keptAt ? outage : { ...outage, keptAt }
+  if (reach < outage.reach) return { ...known, reach, leftAt: at, ttlMs }
+  if (reach === outage.reach || failure !== 'down') return known
+  const from = wasCached(outage) ? (outage.leftAt ?? at) + outage.ttlMs : 0
+  const gaps = [...(outage.gaps ?? []), ...(outage.reach === 0 && from < at ? [{ from, to: at }] : [])]
+  const back = reach >= pool.usualReach && { leftAt: undefined }
+  return { ...known, reach, gaps: gaps.slice(-PERIODS_MAX), isIdle: undefined, ...back }
 }
 
 function beginOutage({ began, cause, usualReach, hasDead, ttlMs }: PoolHarm, seenAt: number): PoolOutage {

@@ -197,6 +197,22 @@ test('an incident keeps its moved clients and full sites after it is over', () =
   expect(incident!.full).toEqual([{ site: 'iad', since: after(7), until: after(60) }])
 })
 
+test('moves that are computed only after a short outage belong to it, unless they are older', () => {
+  const began = { earliest: T, latest: T }
+  const down = { avoided: [pool('fra', 'web', { failure: 'down', began, reach: 0, unserved: [] })] }
+  const destinationsOf = (at: number) => {
+    const weighted = { by: 'networks', units: 9, moves: [{ from: 'fra', to: 'iad', share: 1 }] }
+    const [incident] = play([
+      [0, down],
+      [7, { recoveryOf: () => ({ earliest: after(5), latest: after(7) }) }],
+      [9, { moves: new Map([['web', { at, moves: [], weighted }]]) }],
+    ])
+    return incident!.services[0]!.destinations
+  }
+  expect(destinationsOf(after(1))).toMatchObject([{ from: T, to: after(7), moved: [{ to: 'iad' }] }])
+  expect([destinationsOf(after(-1)), destinationsOf(after(8))]).toEqual([undefined, undefined])
+})
+
 test('a step without a change returns the same list', () => {
   const known = play([[0, FRA]])
   const servers = [{ server: SELF, answersChangedAt: after(2) }]

@@ -70,7 +70,8 @@ export function stepIncidents(before: readonly Incident[], inputs: IncidentInput
     const first = pools.filter(({ isKeptOut }) => !isKeptOut)
     return open.has(site) || first.length === 0 ? [] : [goOn(begin(site, first, inputs, known), first, inputs)]
   })
-  const next = known.map((incident) => {
+  const next = known.map((earlier) => {
+    const incident = inputs.moves.size === 0 ? earlier : addLateMoves(earlier, inputs.moves)
     if (incident.upAt !== undefined) return incident
     const hurt = new Set(incident.services.map(({ service }) => service))
     const pools = bySite.get(incident.site)?.filter(({ isKeptOut, service }) => !isKeptOut || hurt.has(service)) ?? []
@@ -243,6 +244,16 @@ export function endMoves(hurt: HurtService, at: number): HurtService {
   return hurt.destinations === undefined ? hurt : { ...hurt, destinations: endDestinations(hurt.destinations, at) }
 }
 
+/** The computation of the moves may end after the outage that it is about. */
+function addLateMoves(incident: Incident, moves: IncidentInputs['moves']): Incident {
+  const services = incident.services.map((hurt) => {
+    const endedAt = hurt.outages?.at(-1)?.ended?.latest ?? 0
+    const isLate = hurt.moved === undefined && (moves.get(hurt.service)?.at ?? Infinity) < endedAt
+    return isLate ? endMoves(followMoves(hurt, incident.site, moves, new Set()), endedAt) : hurt
+  })
+  return changed(incident, { ...incident, services })
+}
+
 /** `dead` has the pools without an endpoint up, as `service/site`. */
 function followMoves(
   known: HurtService,
@@ -251,7 +262,7 @@ function followMoves(
   dead: ReadonlySet<string>,
 ): HurtService {
   const present = moves.get(known.service)
-  if (present === undefined) return known
+  if (present === undefined || present.at < (known.outages?.[0]?.seenAt ?? 0)) return known
   const leaving = (all: Moves): MovedClientShare[] =>
     all.flatMap(({ from, to, share }) => (from === site ? { to, share } : []))
   const { by, units } = present.weighted

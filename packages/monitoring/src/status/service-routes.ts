@@ -3,7 +3,7 @@ import type { Configuration } from '@windrose/config'
 import { ApiError, chooseServices, countedLoad, type Server, VERDICT_WORDS } from '@windrose/core'
 import { createReporter, type EndpointIndex } from '@windrose/fleet'
 import { namesByService } from '@windrose/snapshot'
-import { type HealthTable, healthOf, isHealthy } from '@windrose/steering'
+import { copyHealth, type HealthTable, healthOf, isHealthy, isShownFlapping } from '@windrose/steering'
 import { BEAT_MS, Memo } from '@windrose/system'
 import { listAvoided } from '../unreliable/unreliable.ts'
 import { ANSWER_RATES_MS, AnswerRates } from './answer-rates.ts'
@@ -11,6 +11,7 @@ import { BEAT_LOG_MS, BeatLog } from './beat-log.ts'
 import { listEndpointBodies } from './endpoints.ts'
 import { ProbeLatencies } from './probe-latencies.ts'
 import { search } from './search.ts'
+import { rankSites } from './site-ranks.ts'
 
 /** Routes for one service in detail, for the list of services, and for the search, with the timers that collect their series. */
 export function addServiceRoutes(server: Server): void {
@@ -41,6 +42,7 @@ function listServices(server: Server, answerRates: AnswerRates, team: string | u
   const isChosen = chooseServices(configuration, team)
   const names = namesOf(server)
   const sites = sitesByService(server)
+  const rank = createRanker(server)
   const lost = sites.map(severity)
   const order = configuration.services
     .flatMap(({ name, index }) => (isChosen(name) ? index : []))
@@ -49,7 +51,7 @@ function listServices(server: Server, answerRates: AnswerRates, team: string | u
     services: order.slice(0, SERVICES_SHOWN).map((index) => ({
       service: configuration.services[index]!.name,
       ...names[index]!,
-      sites: sites[index]!,
+      sites: rank(index),
       answersPerSecond: sumLast(
         sites[index]!.map(({ site }) => answerRates.of(configuration.services[index]!.name, site)),
       ),
@@ -84,6 +86,8 @@ function namesOf({ served }: Server): ReturnType<typeof namesByService> {
 
 type ServiceSites = ServicesBody['services'][number]['sites']
 
+type Writable<Body> = { -readonly [Key in keyof Body]: Body[Key] }
+
 const NAMES = new Memo<ReturnType<typeof namesByService>>()
 const SITES = new Memo<readonly ServiceSites[]>()
 
@@ -97,19 +101,32 @@ function sitesByService({ served, fleet }: Server): readonly ServiceSites[] {
   )
 }
 
+/** Gives the sites of a service, with the standbys marked. That asks the policy, so it is done only for the services that are shown. */
+function createRanker(server: Server): (service: number) => ServiceSites {
+  const { endpointIndex } = server.fleet
+  const sites = sitesByService(server)
+  let scratch: HealthTable | undefined
+  const copy = (): HealthTable => (scratch ??= copyHealth(endpointIndex.table.health))
+  return (service) => {
+    const ranks = rankSites(endpointIndex.configuration.services[service]!, endpointIndex, copy)
+    return sites[service]!.map((pool) =>
+      ranks.get(pool.site) === 0 ? pool : { ...pool, standby: ranks.get(pool.site) ?? null },
+    )
+  }
+}
+
 function countPools(
   { services, sites, endpoints }: Configuration,
   health: HealthTable,
   avoided: ReadonlySet<string>,
 ): readonly ServiceSites[] {
-  const pools = services.map(
-    () => new Map<number, { site: string; endpoints: number; up: number; down: number; passive?: number }>(),
-  )
+  const pools = services.map(() => new Map<number, Writable<ServiceSites[number]>>())
   for (const { endpoint, service, site } of endpoints) {
     const cell = healthOf(health, endpoint.index)
     const pool = pools[service]!.getOrInsert(site, { site: sites[site]!.name, endpoints: 0, up: 0, down: 0 })
     pool.endpoints++
     if (isHealthy(cell)) pool.up++
+    if (isHealthy(cell) && isShownFlapping(cell)) pool.flapping = (pool.flapping ?? 0) + 1
     if (cell.state === 'down') pool.down++
     if (cell.state === 'passive') pool.passive = (pool.passive ?? 0) + 1
   }
@@ -159,7 +176,7 @@ function describeService(
   return {
     service: name,
     ...namesOf(server)[index]!,
-    sites: sitesByService(server)[index]!.map((pool) => ({
+    sites: createRanker(server)(index).map((pool) => ({
       ...pool,
       answersPerSecond: answerRates.of(name, pool.site),
       latencyMs: latencies.of(name, pool.site),

@@ -1,7 +1,6 @@
 import { formatIncident, statusHeadline } from '@windrose/messages'
 import { openSickFleet } from '@windrose/server/testing/sick-fleet'
 import { offerDrains } from '../../../../dashboard/src/now/offer-drains.ts'
-import { markAvoided } from '../../../../dashboard/src/service/avoided-sites.ts'
 import { serviceHeadline } from '../../../../dashboard/src/service/headline.ts'
 
 jest.setTimeout(300_000)
@@ -34,7 +33,7 @@ async function wobble(addresses, dead = []) {
 async function look() {
   const status = await world.status()
   const offers = status.incidents.flatMap((incident) => offerDrains(incident, status))
-  const [web] = markAvoided([(await world.api.get('/api/v1/services/web')).json()], status)
+  const web = (await world.api.get('/api/v1/services/web')).json()
   return {
     ...statusHeadline(status),
     status,
@@ -50,7 +49,7 @@ test('a flapping site is called down only while it is, and no drain is offered o
   expect(await look()).toMatchObject({
     heading: expect.stringMatching(/^iad is flapping for web/),
     lead: expect.stringContaining('iad passes its checks now'),
-    below: 'web is served from fra.',
+    below: 'web is served from fra, and not from iad because of flapping.',
     offers: ['web/iad'],
   })
   await fail(IAD)

@@ -1,5 +1,5 @@
 import { leafPools } from '@windrose/guarantees'
-import { type HealthTable, healthOf, type Service } from '@windrose/steering'
+import { type HealthTable, healthOf, isWorking, type Service } from '@windrose/steering'
 import { maxOf } from '@windrose/system'
 import type { AvoidedPool } from '../step-incidents.ts'
 
@@ -34,10 +34,10 @@ export function followCacheTimes(
   const times = new Map<string, CacheTime>()
   for (const pool of leafPools(service)) {
     const site = pool.siteName
-    // A nested service has bounds of its own.
-    const stability = service.pools.includes(pool)
-      ? maxOf(pool.endpoints.map(({ index }) => healthOf(health, index).stability))
-      : max
+    const cells = pool.endpoints.map(({ index }) => healthOf(health, index))
+    // Endpoints that are down are in no answer beside others. A nested service has bounds of its own.
+    const answered = cells.some(isWorking) ? cells.filter(isWorking) : cells
+    const stability = service.pools.includes(pool) ? maxOf(answered.map((cell) => cell.stability)) : max
     const isOut = avoided.some((pool) => pool.site === site && pool.reach === 0)
     const ttlMs = Math.max(isOut ? 0 : 1000 * Math.max(1, min, Math.min(max, stability)), times.get(site)?.ttlMs ?? 0)
     times.set(site, { earlierUntil: cachedUntil(known, service, site, at), ttlMs })

@@ -122,7 +122,7 @@ export class IncidentRecorder {
       }
       this.#drafts.set(incident.id, draft)
       if (draft.record.incident !== incident) draft.record = { ...draft.record, incident }
-      if (draft.saved !== undefined && draft.saved.incident.upAt === incident.upAt) continue
+      if (draft.saved !== undefined && (incident.upAt === undefined || draft.saved.incident === incident)) continue
       if (incident.upAt !== undefined) this.#countTraffic([draft])
       this.#save(draft, this.#complete(draft))
     }

@@ -79,6 +79,8 @@ const outage = period.extend({
   isDown: z.boolean(),
   reach: z.number(),
   leftAt: time.optional(),
+  keptAt: time.optional(),
+  gaps: z.array(z.object({ from: time, to: time })).optional(),
   isUnreliable: z.boolean().optional(),
   isIdle: z.boolean().optional(),
   ttlMs: z.number().min(0).max(1e13),

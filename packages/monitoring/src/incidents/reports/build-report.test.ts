@@ -60,7 +60,10 @@ test('a time that no server has watched has an open bound', () => {
       [120, null],
     ],
   ])
-  expect(report).toMatchObject({ upAt: null, notes: ['No server has a record of the end.'] })
+  expect(report).toMatchObject({
+    upAt: null,
+    notes: ['The records break off before the end, so the site may have been down for longer.'],
+  })
 })
 
 test('bounds cover both servers if they disagree', () => {

@@ -59,10 +59,7 @@ export function buildReport(group: readonly ServerRecord[], title: string, now: 
       2 * EVENTS_MAX,
     ).map(withPrintedTime),
     pages: pages.sort((a, b) => a.at - b.at).map(withPrintedTime),
-    notes: [
-      ...(isContradicted(group) ? [CONTRADICTED] : []),
-      ...listNotes(records, upAt === undefined && !group.some(({ isLive }) => isLive)),
-    ],
+    notes: listNotes(records, isContradicted(group), upAt === undefined && !group.some(({ isLive }) => isLive)),
   }
 }
 
@@ -75,8 +72,6 @@ export function isContradicted(group: readonly ServerRecord[]): boolean {
   const recorders = new Set(group.map(({ server }) => server))
   return group.every(({ watchers }) => watchers.length > 0 && !watchers.some((watcher) => recorders.has(watcher)))
 }
-
-const CONTRADICTED = 'The majority contradicts this incident: only an isolated server saw a failure.'
 
 /** When an incident has ended, by all its records. A server that was away sees the end too late. */
 function endOf(group: readonly ServerRecord[]): number | undefined {
@@ -112,10 +107,16 @@ function joinService(accounts: readonly Account[], firstReason: string): Service
     outages: joinPeriods(outages).map((period) => {
       const { seen } = period
       const left = leftOf(seen)
+      // Servers give the same answers, so the record that reaches furthest stands for all.
+      const { keptAt, gaps = [] } = seen.findLast((own) =>
+        seen.every((other) => other.recordedUntil <= own.recordedUntil),
+      )!
       return {
         ...toPeriodBody(period),
         isPartial: seen.every(({ isPartial }) => isPartial),
         left: left && toBoundsBody(left),
+        ...(keptAt !== undefined && { keptAt: formatTime(keptAt) }),
+        ...(gaps.length > 0 && { gaps: gaps.map(({ from, to }) => ({ from: formatTime(from), to: formatTime(to) })) }),
         cachesExpireAt:
           left && seen.some(wasCached) ? formatTime(left.latest! + maxOf(seen.map(({ ttlMs }) => ttlMs))) : null,
       }
@@ -175,12 +176,13 @@ function worstFirst(services: readonly ServiceReport[], now: number): readonly S
   )
 }
 
-function listNotes(records: readonly IncidentRecord[], isEndUnknown: boolean): readonly string[] {
+function listNotes(records: readonly IncidentRecord[], isDoubted: boolean, isEndUnknown: boolean): readonly string[] {
   const places = [...new Set(records.flatMap(({ seenFrom }) => seenFrom))].sort()
   return [
+    isDoubted && 'The majority contradicts this incident: only an isolated server saw a failure.',
     records.every(({ seenFrom }) => seenFrom.length > 0) &&
       `The failure was first seen from ${formatList(places)} only, so it may have been a broken link.`,
-    isEndUnknown && 'No server has a record of the end.',
+    isEndUnknown && 'The records break off before the end, so the site may have been down for longer.',
     records.some(({ isClockWrong }) => isClockWrong) && 'The clock of this server was wrong, and so are these times.',
     records.some(({ actions, pages }) => Math.max(2 * actions.length, pages.length) >= EVENTS_MAX) &&
       'There were too many actions or pages to list all.',

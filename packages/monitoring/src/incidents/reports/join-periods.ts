@@ -84,14 +84,15 @@ function narrow(all: readonly Bounds[]): Bounds {
   return { earliest: minOf(lower) <= latest ? minOf(lower) : null, latest: maxOf(upper) }
 }
 
-/** When the servers took a site out of the answers. One that was stopped or cut off counts only if it is alone: few users reached it. */
+/**
+ * When the servers last took a site out of the answers. One that was stopped or cut off counts only if it is alone: few users reached it.
+ * The record of a lost server may lack the return of the site.
+ */
 export function leftOf(seen: readonly RecordedPeriod<PoolOutage>[]): Bounds | null {
-  const firsts = Map.groupBy(seen, ({ server }) => server)
-    .values()
-    .map(([first]) => first!)
-    .toArray()
   // Failures in quick succession may be joined, and the site was back in the answers between them.
   const watching = seen.filter(({ began }) => began.earliest !== null)
-  const times = (watching.length > 0 ? watching : firsts).flatMap(({ leftAt }) => leftAt ?? [])
+  const counted = watching.length > 0 ? watching : seen
+  const backAt = maxOf(counted.flatMap(({ leftAt, keptAt = 0 }) => (leftAt === undefined ? keptAt : 0)))
+  const times = counted.flatMap(({ leftAt = 0 }) => (leftAt > backAt ? leftAt : []))
   return times.length === 0 ? null : { earliest: watching.length > 0 ? minOf(times) : null, latest: maxOf(times) }
 }

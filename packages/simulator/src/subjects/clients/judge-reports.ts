@@ -15,7 +15,7 @@ import type { ActualHarm, Harms } from './harms.ts'
 import type { ClientSample } from './sample.ts'
 
 type Period = Pick<IncidentReportBody['services'][number]['outages'][number], 'began' | 'ended'> &
-  Partial<Pick<IncidentReportBody['services'][number]['outages'][number], 'left'>>
+  Partial<Pick<IncidentReportBody['services'][number]['outages'][number], 'left' | 'keptAt'>>
 
 /** A client got a pool from `since`, and other pools `at` this time. */
 interface Departure {
@@ -110,7 +110,7 @@ export class ReportJudge {
   #findLateClient({ pool, wellAt, seenAt }: ActualHarm, spans: readonly Span[]): string | false {
     // A server that was cut off may add its own outage, whose wide bounds overlap that of the others.
     const leftAt = Math.max(...covering(spans, seenAt).map((span) => span.leftAt))
-    // `left` does not count a later return of the site: when all others are down too, or at a server that was down.
+    // A site may return: when all others are down too, or at a server that was down.
     // It may have left and returned between two samples.
     const own = this.#departures
       .filter((event) => event.pool === pool && event.at > wellAt && event.at <= seenAt)
@@ -127,7 +127,7 @@ export class ReportJudge {
 /** A period of a report on the timeline: its outer bounds, its inner bounds, and when the last server took the site out. */
 type Span = Readonly<Record<'from' | 'to' | 'surelyFrom' | 'surelyTo' | 'leftAt', number>>
 
-function readPeriod({ network, timeline }: World, { began, ended, left }: Period): Span {
+function readPeriod({ network, timeline }: World, { began, ended, left, keptAt }: Period): Span {
   const read = (time: string | null | undefined, unknown: number): number =>
     time == null ? unknown : Date.parse(time) - network.wallMs(OUTSIDE) + timeline.now
   return {
@@ -135,7 +135,7 @@ function readPeriod({ network, timeline }: World, { began, ended, left }: Period
     to: read(ended?.latest, NEVER),
     surelyFrom: read(began.latest, NEVER),
     surelyTo: read(ended?.earliest, -NEVER),
-    leftAt: read(left?.latest, -NEVER),
+    leftAt: read(left?.latest ?? keptAt, -NEVER),
   }
 }
 

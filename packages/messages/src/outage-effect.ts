@@ -1,0 +1,54 @@
+import type { IncidentReportBody } from '@windrose/api'
+import { type DurationBounds, timeBetween } from './bounds.ts'
+
+type Service = IncidentReportBody['services'][number]
+type Outage = Service['outages'][number]
+/** In epoch milliseconds. */
+type Span = readonly [from: number, to: number]
+
+/** For how long one outage let new connections of a service fail. */
+export interface OutageEffect extends DurationBounds {
+  readonly service: string
+  /** Whether the site left the answers, and the service had a healthy one all the time. */
+  readonly isFailover: boolean
+}
+
+/**
+ * The effect of an outage: new connections could fail while answers or caches had the site, and while the service had no healthy address.
+ * Undefined if no client had the site, or if a time without a healthy address is the same figure.
+ */
+export function effectOf({ service, unserved }: Service, outage: Outage, now: string): OutageEffect | undefined {
+  const { left, keptAt, cachesExpireAt, gaps = [] } = outage
+  const expiry = read(cachesExpireAt, left === null && keptAt !== undefined ? Infinity : -Infinity)
+  const cached = [undefined, ...gaps].map((gap, i): Span => [read(gap?.to, -Infinity), read(gaps[i]?.from, expiry)])
+  const stranded = unserved.filter(({ clients }) => clients === service)
+  const spanOf = ({ began, ended }: Pick<Outage, 'began' | 'ended'>, isOuter: boolean, end = now): Span =>
+    isOuter
+      ? [read(began.earliest, -Infinity), read(ended ? ended.latest : end, Infinity)]
+      : [read(began.latest, Infinity), read(ended ? ended.earliest : end, -Infinity)]
+  // While an outage lasts, it is known for how long caches will have the site.
+  const end = expiry > Date.parse(now) ? (cachesExpireAt ?? now) : now
+  const lasted = (isOuter: boolean, more: readonly Span[]): number =>
+    coveredMs(spanOf(outage, isOuter, end), [...more, ...stranded.map((period) => spanOf(period, isOuter))])
+  const [least, most] = [lasted(false, cached), lasted(true, cached)]
+  const isFailover = left !== null && lasted(true, []) === 0
+  const isTold = unserved.some(({ began, ended }) => least - timeBetween(began, ended ?? now).least < SAME_MS)
+  return most === 0 || (isTold && !isFailover) ? undefined : { service, isFailover, least, most }
+}
+
+/** Sites that fail together fail their probes within this time. */
+const SAME_MS = 3000
+
+function read(time: string | null | undefined, unknown: number): number {
+  return time == null ? unknown : Date.parse(time)
+}
+
+/** How much of a span at least one of the others covers. */
+function coveredMs([start, end]: Span, spans: readonly Span[]): number {
+  let [sum, until] = [0, start]
+  for (const [from, to] of spans.toSorted((a, b) => a[0] - b[0] || 0)) {
+    sum += Math.max(0, Math.min(to, end) - Math.max(from, until) || 0)
+    until = Math.max(until, to)
+  }
+  return sum
+}
