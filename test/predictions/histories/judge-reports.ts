@@ -1,9 +1,12 @@
 import assert from 'node:assert'
 import { reportSummary, reportTables, statusHeadline } from '@windrose/messages'
+import { groupServices } from '../../../packages/dashboard/src/now/group-services.ts'
 import { userImpact } from '../../../packages/dashboard/src/now/user-impact.ts'
+import { serviceHeadline } from '../../../packages/dashboard/src/service/headline.ts'
 import { listChanges } from '../../../packages/dashboard/src/timeline/changes.ts'
 import { timelineHeadline } from '../../../packages/dashboard/src/timeline/headline.ts'
 import { layLanes } from '../../../packages/dashboard/src/timeline/lanes.ts'
+import { SERVICES } from './play-history.ts'
 import { ClientWatch } from './watch-clients.ts'
 
 /** How often the judge has compared each kind of claim with the answers. */
@@ -21,12 +24,19 @@ export const SEEN = {
   timelineMoves: 0,
   secondOutage: 0,
   recovered: 0,
+  ranOut: 0,
+  expired: 0,
+  fallback: 0,
 }
 
-/** The checks have their defaults, so a verdict follows a failure or a repair within this time. */
-const VERDICT_MS = 13_000
+/** The checks have their defaults, so a verdict follows a failure or a repair within this time, also with two servers. */
+const VERDICT_MS = 15_000
 /** Clients ask once a second, and servers do not act at the same moment. */
 const EXACT_MS = 2500
+/** A report gives one figure for sites that fail within this time. */
+const TOGETHER_SECONDS = 3
+/** In the table of services: for how long new connections could fail. */
+const DURATION_COLUMN = 4
 
 /** Compares Now, while a history is played, and then the Timeline and each report, with what clients got. */
 export function judgeReports(history) {
@@ -39,13 +49,16 @@ export function judgeReports(history) {
       const isCalm = history.outages.every(({ toMs }) => history.nowMs - toMs > 40_000)
       if (!isCalm && watch.samples.length % 4 === 0) judgeNow(watch, await history.fleet.status(), ended)
     },
+    after: () => judgeServing(history),
     async end() {
       const { incidents } = await history.get('incidents')
       const { transitions } = await history.get('transitions?limit=1000')
       const availability = await history.get('availability')
       judgeTimeline(watch, { incidents, transitions, actions: [] }, await history.fleet.status())
-      for (const { id } of incidents) {
-        const report = await history.get(`incidents/${id}`)
+      const reports = []
+      for (const { id } of incidents) reports.push(await history.get(`incidents/${id}`))
+      for (const outage of history.outages) judgeListed(watch, outage, reports)
+      for (const report of reports) {
         judgeFailovers(watch, report, availability)
         for (const service of report.services) judgeDestinations(watch, report, service, history.fleet.settings)
       }
@@ -62,6 +75,56 @@ const format = (at) => new Date(at).toISOString()
 /** A time has a date only if that is not today's. */
 function readClock(text, { now }) {
   return Date.parse(`${now.slice(0, text.includes(' ') ? 5 : 11)}${text.replace(' ', 'T')}Z`)
+}
+
+/** Compares "served from", on Now and on the page of a service, with the answers. */
+async function judgeServing(history) {
+  const look = (service) =>
+    new Set(['ipv4', 'ipv6'].flatMap((family) => history.ask(service, family, 64)).flatMap(({ sites }) => sites))
+  const before = SERVICES.map(look)
+  const { services } = await history.get('services')
+  const groups = groupServices(services, await history.fleet.status())
+  for (const [i, service] of SERVICES.entries()) {
+    const got = look(service)
+    const { serving, fallbacks, harm } = groups.find(({ members }) => members[0].service === service)
+    if (harm !== '' || got.symmetricDifference(before[i]).size > 0) continue
+    const { heading } = serviceHeadline({ ...services.find((row) => row.service === service), endpoints: [] }, String)
+    const { failover } = history.fleet.settings.services[service].policy
+    for (const told of [serving, heading.split(', and not')[0].match(/\b(fra|ams|iad|sin)\b/g)]) {
+      claim(got.isSubsetOf(new Set(told)), `${service} is served from ${[...got]}`, told)
+      // With other policies, a site may have only clients that the judge lacks.
+      if (failover) claim(got.size === told.length, `${service} is served only from ${[...got]}`, told)
+    }
+    if (!failover || fallbacks.length === 0) continue
+    SEEN.fallback++
+    claim(
+      !fallbacks.some((site) => got.has(site) || history.fleet.dead.has(site)),
+      `no fallback of ${service}`,
+      fallbacks,
+    )
+  }
+}
+
+/** Each outage that clients have felt until its verdict is in a report. */
+function judgeListed(watch, { site, fromMs, toMs }, reports) {
+  for (const service of SERVICES.filter(
+    (name) => toMs - fromMs > VERDICT_MS && watch.wasAnswered(name, site, fromMs),
+  )) {
+    const rows = reports
+      .flatMap((report) => (report.site === site ? report.services : []))
+      .filter((row) => row.service === service)
+    const isIt = ({ began }) => watch.outageAt(site, Date.parse(began.latest), EXACT_MS)?.fromMs === fromMs
+    claim(
+      rows.some(({ outages }) => outages.some(isIt)),
+      `no report has the outage of ${service}/${site} at ${format(fromMs)}`,
+      rows,
+    )
+    claim(
+      rows.every(({ moved }) => moved !== null),
+      `it is unknown where the clients of ${service}/${site} went`,
+      rows,
+    )
+  }
 }
 
 function judgeNow(watch, status, ended) {
@@ -125,27 +188,50 @@ function readLasted(text) {
 
 function judgeFailovers(watch, report, availability) {
   const { site, id } = report
-  const { headings, rows } = reportTables(report).find(({ title }) => title === 'Services')
+  const { rows } = reportTables(report).find(({ title }) => title === 'Services')
   const outages = report.services.flatMap((service) => service.outages.map((outage) => ({ service, outage })))
   const slack = EXACT_MS / 1000
+  const { effects } = reportSummary(report)
+  const failedOver = effects.join(' ').match(/DNS failed over for ([^.]*)/)?.[1] ?? ''
   let longest = 0
   for (const [i, { service, outage }] of outages.entries()) {
     const real = watch.outageAt(site, Date.parse(outage.began.latest), EXACT_MS)
     claim(real !== undefined, `${site} worked`, outage)
-    const cell = rows[i][headings.indexOf('Failover')]
+    const cell = rows[i][DURATION_COLUMN]
     const length = (real.toMs - real.fromMs) / 1000
     longest = Math.max(longest, length)
-    if (!/\d/.test(cell)) continue
-    const { low, high } = readLasted(cell)
-    claim(low <= length + 1, `the failures outlast the outage of ${length} s`, rows[i])
-    const failed = watch.failedSeconds(service.service, real)
-    // The server also knows clients that the judge lacks, and those without a healthy address have a table of their own.
-    if (failed <= slack || service.unserved.length > 0) continue
-    const before = watch.between(real.fromMs - 1500, real.fromMs).at(-1)
-    if (!before.answers[service.service].some(({ sites }) => sites.includes(site))) continue
+    const name = service.service
+    const wasAnswered = watch.wasAnswered(name, site, real.fromMs)
+    const failed = watch.failedSeconds(name, real)
+    const stranded = watch
+      .between(real.fromMs + VERDICT_MS, real.toMs)
+      .filter((sample) => watch.isStranded(sample, name))
+    if (service.outages.length === 1 && stranded.length > VERDICT_MS / 1000)
+      claim(!failedOver.includes(name), `${name} had only dead sites for ${stranded.length} s`, effects)
+    if (wasAnswered && service.unserved.length === 0 && outage.left !== null && service.moved?.moved.length > 0)
+      claim(failedOver.includes(name), `${name} failed over`, effects)
+    // A time without a healthy address may stand for the whole outage.
+    const unserved = reportTables(report).flatMap((table) => (table.title === 'No healthy address' ? table.rows : []))
+    const figures = /\d/.test(cell)
+      ? [cell]
+      : unserved.flatMap(([clients, lasted]) => (clients.startsWith(name) ? lasted : []))
+    if (/\d/.test(cell))
+      claim(readLasted(cell).low <= length + 1, `the failures outlast the outage of ${length} s`, rows[i])
+    // The server also knows clients that the judge lacks, and the row does not count those of one family without an address.
+    const isMixed = service.unserved.some(({ clients }) => clients !== name)
+    if (failed <= slack || !wasAnswered || isMixed) continue
+    const margin = service.unserved.length === 0 ? slack : slack + TOGETHER_SECONDS
+    const fits = figures
+      .map(readLasted)
+      .find((bounds) => bounds.low - margin <= failed && failed <= bounds.high + margin)
+    claim(fits !== undefined, `clients of ${name}/${site} failed for ${failed} s`, [rows[i], effects])
+    const { low, high } = fits
+    if (service.unserved.length > 0) {
+      if (/\d/.test(cell) && !failedOver.includes(name)) SEEN.ranOut++
+      continue
+    }
     SEEN.failover++
     if (failed === length) SEEN.shorterThanTtl++
-    claim(low - slack <= failed && failed <= high + slack, `clients failed for ${failed} s`, rows[i])
     const { costliest } = availability.services.find((row) => row.service === service.service)
     const loss = costliest.find(({ incident }) => incident === id)
     if (loss === undefined || service.outages.length > 1) continue
@@ -155,7 +241,6 @@ function judgeFailovers(watch, report, availability) {
     claim(lasted >= low - 7 && lasted <= high + 7, `availability says ${lasted} s`, rows[i])
     claim(loss.lostSeconds === service.lostSeconds, `availability has lost ${loss.lostSeconds} s`, service)
   }
-  const { effects } = reportSummary(report)
   const worst = effects.join(' ').match(/could fail for ([^(.]*)/)?.[1]
   if (worst) claim(readLasted(worst).low <= longest + 1, `the summary outlasts the outage of ${longest} s`, effects)
 }
@@ -202,6 +287,17 @@ function judgeTimeline(watch, happened, status) {
       const isGot = samples.some(({ answers }) => answers[service].some(({ sites }) => sites.includes(target)))
       const isDead = watch.outageAt(target, at - VERDICT_MS) && watch.outageAt(target, at + EXACT_MS)
       claim(isGot || !isDead, `nobody got ${target}, which was dead`, change)
+    }
+    const [, expired] = text.match(/^for (\w+) have expired/) ?? []
+    if (expired !== undefined) {
+      SEEN.expired++
+      const near = watch.between(at - EXACT_MS, at + 2 * EXACT_MS)
+      const isCached = (sample) => change.names.some((name) => watch.fails(sample, name, expired))
+      claim(!near.every(isCached), `caches still had ${expired}`, change)
+    }
+    for (const name of text.startsWith('left the answers') ? change.names : []) {
+      const near = watch.between(at - 2 * EXACT_MS, at + EXACT_MS)
+      claim(!near.every(({ sites }) => sites[name].includes(subject)), `${name} still answered with ${subject}`, change)
     }
     if (!isHarm || !/^(is|are) down/.test(text)) continue
     const site = subject.match(/fra|ams|iad|sin/)[0]

@@ -1,4 +1,5 @@
 import { reportSummary, trafficGaps } from '@windrose/messages'
+import { Reporter } from '../../../packages/agent/src/reporter.ts'
 import { RandomConfigurations, seedsOf } from '../random-configurations.ts'
 import { addressAt, ZONE } from '../world.ts'
 import { withHistory } from './play-history.ts'
@@ -62,4 +63,40 @@ describe.each([
         if (crashes === 0) expect(later.traffic.queries).toBeGreaterThanOrEqual(shown.traffic.queries)
       }),
   )
+})
+
+/** A real server gets the memory of its prober from another thread, every two seconds. Returns the function that passes it on. */
+function delayProberMemory() {
+  const { memory } = Reporter.prototype
+  const passed = new Map()
+  jest.spyOn(Reporter.prototype, 'memory').mockImplementation(function () {
+    return passed.getOrInsertComputed(this, () => memory.call(this))
+  })
+  return () => {
+    for (const reporter of passed.keys()) passed.set(reporter, memory.call(reporter))
+  }
+}
+
+afterEach(() => jest.restoreAllMocks())
+
+test.each(seedsOf(6))('a crash of all servers just after a recovery invents no incident (seed %i)', (seed) => {
+  const passMemory = delayProberMemory()
+  return withHistory(configurations, seed, async (history, draw) => {
+    let seconds = 0
+    history.judge = { second: () => ++seconds % 2 === 0 && passMemory() }
+    const site = history.ask('web')[0].sites[0]
+    await history.wait(20_000)
+    history.kill(site)
+    await history.wait(15_000)
+    history.repair(site)
+    while ((await history.fleet.status()).incidents.length > 0) await history.wait(1000)
+    await history.wait(draw.between(1, 4) * 1000)
+    for (const server of history.fleet.world.servers) server.process.kill()
+    await history.fleet.start()
+    await history.wait(20_000)
+    const { incidents } = await history.get('incidents')
+    expect(incidents.map((incident) => [incident.site, incident.outages.length])).toEqual([[site, 1]])
+    const { services } = await history.get(`incidents/${incidents[0].id}`)
+    expect(services.find(({ service }) => service === 'web').lostSeconds).toBeGreaterThan(0)
+  })
 })

@@ -5,7 +5,7 @@ const NETWORKS = 8
 
 /** What clients get in each second of a history. Each has a cache that keeps an answer for its TTL. Times are in epoch milliseconds. */
 export class ClientWatch {
-  /** Each has its time `at`, the IPv4 `answers` by service, and `cachedUntil` by `service/site`. */
+  /** Each has its time `at`, the IPv4 `answers` and the `sites` of both families by service, and `cachedUntil` by `service/site`. */
   samples = []
   #history
 
@@ -16,10 +16,12 @@ export class ClientWatch {
 
   take() {
     const at = this.#history.nowMs
-    const sample = { at, answers: {}, cachedUntil: { ...this.samples.at(-1)?.cachedUntil } }
+    const sample = { at, answers: {}, sites: {}, cachedUntil: { ...this.samples.at(-1)?.cachedUntil } }
     for (const service of SERVICES) {
       sample.answers[service] = this.#history.ask(service, 'ipv4', NETWORKS)
-      for (const { sites, ttl } of [...sample.answers[service], ...this.#history.ask(service, 'ipv6')])
+      const both = [...sample.answers[service], ...this.#history.ask(service, 'ipv6')]
+      sample.sites[service] = [...new Set(both.flatMap(({ sites }) => sites))]
+      for (const { sites, ttl } of both)
         for (const pool of sites.map((site) => `${service}/${site}`))
           sample.cachedUntil[pool] = Math.max(sample.cachedUntil[pool] ?? 0, at + 1000 * ttl)
     }
@@ -42,10 +44,25 @@ export class ClientWatch {
     return cachedUntil[`${service}/${site}`] > at && this.outageAt(site, at) !== undefined
   }
 
-  /** For how many seconds clients failed without a break, from the start of an outage. */
+  /** Whether all answers of a service lead to dead sites. */
+  isStranded({ at, sites }, service) {
+    return sites[service].every((site) => this.outageAt(site, at))
+  }
+
+  /** For how many seconds of an outage clients had the site, or the service had only dead ones to give. */
   failedSeconds(service, { site, fromMs, toMs }) {
-    const end = this.between(fromMs + 1, toMs).find((sample) => !this.fails(sample, service, site))
-    return ((end?.at ?? toMs) - fromMs) / 1000
+    const samples = this.between(fromMs, toMs)
+    const failed = samples.map((sample, i) =>
+      this.fails(sample, service, site) || this.isStranded(sample, service)
+        ? (samples[i + 1]?.at ?? toMs) - sample.at
+        : 0,
+    )
+    return failed.reduce((sum, ms) => sum + ms, 0) / 1000
+  }
+
+  /** Whether clients of a service got a site just before a time. */
+  wasAnswered(service, site, at) {
+    return this.samples.findLast((sample) => sample.at <= at).sites[service].includes(site)
   }
 
   /** The sites that the clients get who had only this site when all was well. */
