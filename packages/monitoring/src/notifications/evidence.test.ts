@@ -32,6 +32,18 @@ test.each([
   expect(watch.knowsEnd(`${problemKey(service, 'partial')}@fra`, { kind: 'site_down', subject: 'fra' })).toBe(isOver)
 })
 
+test.each([
+  ['down', ''],
+  ['no_address', 'ipv4 '],
+  ['partial', ''],
+])('a server that has not seen the problem %s ends it only if it sees the pool up', async (kind, group) => {
+  const knowsEnd = async (state) => {
+    const { watch } = await watching(state, 'none')
+    return watch.knowsEnd(`${problemKey('web', kind, group)}@fra`, { kind: 'site_down', subject: 'fra' })
+  }
+  expect([await knowsEnd('none'), await knowsEnd('up')]).toEqual([false, true])
+})
+
 test('a server ends its own cut once a control server has answered, and that of another only if it is gone', async () => {
   const { server, watch } = await watching('up', 'up')
   const knowsEnd = (subject) => watch.knowsEnd('', { kind: 'cut_off', subject })

@@ -1,10 +1,11 @@
 import { type Fleet, type Problem, problemKey, unreliableKey } from '@windrose/fleet'
+import { clientClassesOf, FAMILIES, listDependants } from '@windrose/guarantees'
 import { isAlive, isUpState, TargetState } from '@windrose/health'
 import { healthOf, isNeverUp } from '@windrose/steering'
 import { maxOf, minOf } from '@windrose/system'
 import { findEvidence, findIsolatedPlaces, type IncidentEvidence, incidentEndpoints } from '../incidents/evidence.ts'
 import type { Incident } from '../incidents/incident.ts'
-import { endpointsAt } from '../incidents/inputs/avoided-pools.ts'
+import { endpointsAt, nameGroup } from '../incidents/inputs/avoided-pools.ts'
 import { type Group, isAlarm, ONLY_KEY } from './groups.ts'
 import { describeSender, type Sender } from './sender.ts'
 
@@ -85,10 +86,10 @@ export class Evidence {
   /** Whether this server can tell that a problem is over which it has never seen. `isOwn`: an earlier process here has sent it. */
   knowsEnd(id: string, { kind, subject }: Group, isOwn: boolean): boolean {
     const { endpointIndex, verdicts, prober, peers } = this.#fleet
-    const { sites, services, endpoints } = endpointIndex.configuration
+    const { sites, endpoints } = endpointIndex.configuration
     switch (kind) {
       case 'site_down':
-        return !this.#listUnrepaired(subject, services).has(id)
+        return !this.#listUnrepaired(subject).has(id)
       case 'endpoints_unconfirmed':
         // An endpoint that has never worked is stale too, and is no such problem. But it may have worked for another sender.
         return (
@@ -103,11 +104,12 @@ export class Evidence {
   }
 
   /** The ids that the problems of those pools of a site may have which this server does not see up. */
-  #listUnrepaired(site: string, services: Fleet['endpointIndex']['configuration']['services']): ReadonlySet<string> {
-    const { verdicts } = this.#fleet
+  #listUnrepaired(site: string): ReadonlySet<string> {
+    const { verdicts, endpointIndex } = this.#fleet
     return this.#unrepaired.getOrInsertComputed(site, () => {
-      const keys = services.flatMap((service) => {
-        const pool = endpointsAt(service, site) ?? []
+      const keys = endpointIndex.configuration.services.flatMap((service) => {
+        const pool = endpointsAt(service, site)
+        if (pool === undefined) return []
         if (pool.some((endpoint) => verdicts.unreliable.avoidedFor(endpoint) !== undefined))
           return [
             problemKey(service.name, 'partial'),
@@ -119,7 +121,16 @@ export class Evidence {
         const isWell =
           memories.some(({ verdict }) => isUpState(verdict)) ||
           (memories.some(isAlive) && this.#fleet.unservedOf(service).length === 0)
-        return isWell || endpointsAt(service, site) === undefined ? [] : [problemKey(service.name, 'partial'), ONLY_KEY]
+        if (isWell) return []
+        const groups = listDependants(service, clientClassesOf(service, endpointIndex.maps)).flatMap((dependants) =>
+          FAMILIES.map((family) => nameGroup({ dependants, family })),
+        )
+        return [
+          ONLY_KEY,
+          problemKey(service.name, 'partial'),
+          problemKey(service.name, 'down'),
+          ...groups.map((group) => problemKey(service.name, 'no_address', group)),
+        ]
       })
       return new Set(keys.map((key) => `${key}@${site}`))
     })

@@ -7,7 +7,7 @@ import {
   type PoolRecord,
   type UnservedSubject,
 } from '@windrose/fleet'
-import { leafPools } from '@windrose/guarantees'
+import { leafPools, type UnservedGroup } from '@windrose/guarantees'
 import type { EndpointHealth } from '@windrose/steering'
 import {
   cellVerdict,
@@ -75,7 +75,7 @@ export function findAvoided(service: Service, reading: PoolReadContext): readonl
       .filter((subject) => subject.sites.includes(site))
       .map(({ subject, groups, cause }) => ({
         clients: subject,
-        groups: groups.map(({ dependants, family }) => `${family} ${dependants.area ?? ''}`),
+        groups: groups.map(nameGroup),
         isCause: cause === site && !isAnnounced,
         began: reading.turns.failureOf(
           groups.flatMap(({ dependants, family }) => dependants.pools.flatMap((pool) => pool[family])),
@@ -86,6 +86,11 @@ export function findAvoided(service: Service, reading: PoolReadContext): readonl
     const pool = describePool(service, site, trouble, clients, reading)
     return hasFailed ? pool : withUnreliable(pool, endpointsAt(service, site) ?? [], reading)
   })
+}
+
+/** The name of some clients of a service, by their family and their fence. It is the same on all servers. */
+export function nameGroup({ dependants, family }: Pick<UnservedGroup, 'dependants' | 'family'>): string {
+  return `${family} ${dependants.area ?? ''}`
 }
 
 /** A pool that is avoided as unreliable has failed in part. Its score does not tell when the failures began. */
