@@ -238,22 +238,41 @@ export const PROBLEMS = {
 /** The notes: problems of low severity. A working installation may have these on purpose, so they change no exit code. */
 const NOTES = {
   unreliable: UNSENT,
-  endpoint_unreliable: TICKET,
+  endpoint_unreliable: { ...TICKET, remedy: 'Repair or remove the machine. Details: windrose status SERVICE' },
   /** The drain has waited for its renewal already. */
-  deploy_abandoned: { ...TICKET, delayMs: 0, groupBy: 'subject' },
+  deploy_abandoned: {
+    ...TICKET,
+    delayMs: 0,
+    groupBy: 'subject',
+    remedy: 'Check the target first. It gets no clients until the drain ends.',
+  },
   clients_shared: UNSENT,
   failing_addresses: UNSENT,
-  credential_expires: TICKET,
-  path_broken: { ...TICKET, delayMs: 900_000, togetherMs: 600_000 },
+  credential_expires: { ...TICKET, remedy: 'Renew the certificate, or replace the token and revoke the old one.' },
+  path_broken: {
+    ...TICKET,
+    delayMs: 900_000,
+    togetherMs: 600_000,
+    remedy: 'Check the routes and firewalls from that vantage. To move the users meanwhile, drain the pool.',
+  },
   /** It has taken a number of failed probes to find. */
-  path_unreliable: { ...TICKET, delayMs: 15_000 },
+  path_unreliable: {
+    ...TICKET,
+    delayMs: 15_000,
+    remedy: 'Measure the packet loss from a third place, and drain the site that has it.',
+  },
   unreached_addresses: UNSENT,
   receivers_differ: UNSENT,
-  tokens_differ: TICKET,
-  file_overruled: TICKET,
+  tokens_differ: { ...TICKET, remedy: 'Give all servers the token, or revoke it.' },
+  file_overruled: { ...TICKET, remedy: 'Choose one way to deploy: files on the servers, or windrose apply.' },
   team_unprotected: UNSENT,
   site_removed: UNSENT,
-  endpoint_stays_down: { ...TICKET, delayMs: 3_600_000, togetherMs: 600_000 },
+  endpoint_stays_down: {
+    ...TICKET,
+    delayMs: 3_600_000,
+    togetherMs: 600_000,
+    remedy: 'Repair or remove the endpoint, or correct its check. Details: windrose status SERVICE --down',
+  },
   geo_database_old: UNSENT,
 } satisfies Record<string, KindRules>
 

@@ -2,7 +2,7 @@ import assert from 'node:assert'
 import { KINDS } from '@windrose/api'
 import fc from 'fast-check'
 import { failed, HOOK, problemOf, SECOND, World } from '../testing/paging-world.ts'
-import { PAGE_WORDS_MAX } from './compose-text.ts'
+import { describeProblems, PAGE_WORDS_MAX } from './compose-text.ts'
 import { MICROSOFT_TEAMS, SLACK } from './formats/chats.ts'
 import { EMAIL } from './formats/email.ts'
 
@@ -38,6 +38,15 @@ test('the end of a dead site that was removed from the configuration does not cl
   await world.pass(2)
   expect(world.notifications[1].text).toMatch(/: site fra was removed from the configuration of web, after/)
 })
+
+test.each(Object.keys(KINDS).filter((kind) => KINDS[kind].sentTo === 'tickets'))(
+  'a ticket of the kind %s says what to do',
+  (kind) => {
+    const problem = { kind, subject: 'web', about: { services: ['web'] }, message: 'it is broken' }
+    const context = { seenFrom: [], sites: [], findChange: () => undefined }
+    expect(describeProblems('New', [problem], context)).toMatch(/it is broken\. What to do: \w.+/)
+  },
+)
 
 const PAGES = Object.keys(KINDS).filter((kind) => KINDS[kind].severity === 'page' && KINDS[kind].sentTo === 'all')
 

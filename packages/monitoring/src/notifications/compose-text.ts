@@ -55,7 +55,7 @@ export function describeProblems(
   const rest = [
     flaps && 'It is flapping, so this page stays open.',
     change &&
-      `Changed ${formatRoughDuration(at - change.at)} earlier by ${clip(change.by, 2)}: ${clip(change.text, CHANGE_WORDS)}.`,
+      `Changed ${formatRoughDuration(at - change.at)} earlier by ${clip(change.by, 3)}: ${clip(change.text, CHANGE_WORDS)}.`,
     remedy && `What to do: ${remedy}`,
   ]
   const doubt = seenFrom.length > 0 ? `, seen from ${formatFirst(seenFrom, 3)} only` : ''
