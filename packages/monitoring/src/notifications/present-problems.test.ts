@@ -68,6 +68,22 @@ test.each([
   expect(world.notifications).toHaveLength(count)
 })
 
+test('a lasting overload has a page of its own, although another pool of its site has paged as unreliable', async () => {
+  const { server, world, pass } = open()
+  const of = (service, level) => ({
+    level,
+    subject: `${service}/fra`,
+    about: { services: [service] },
+    message: service,
+  })
+  const found = [of('api', 'error'), of('mail', 'error'), of('web', 'warn'), of('cart', 'warn')]
+  for (const count of [1, 2, 3, 4]) {
+    server.fleet.problems.set('pool_unreliable', found.slice(0, count))
+    await pass(60)
+  }
+  expect(world.notifications.map(({ text }) => text.split('.')[0])).toEqual(['New: api', 'New: web'])
+})
+
 test('each lost server has a ticket of its own at Alertmanager', async () => {
   const { server, world, pass } = open({ ...ALERTMANAGER, problems: 'ticket' }, ['sin', 'ams'])
   await pass(10)

@@ -76,7 +76,7 @@ export class PresentProblems {
     }))
   }
 
-  #keysOfUnreliable(): (problem: Problem) => string {
+  #keysOfUnreliable(): (problem: Problem & { readonly level?: string }) => string {
     const { problems, clock } = this.#fleet
     const all = problems.all.filter(({ kind }) => kind === 'pool_unreliable')
     this.#stuckAt = new Map(
@@ -87,9 +87,11 @@ export class PresentProblems {
     )
     const bySite = Map.groupBy(all, ({ subject }) => parsePoolId(subject).site)
     const firstAt = new Map(bySite.entries().map(([site, some]) => [site, minOf(some.map(({ since }) => since))]))
-    return ({ subject, since }) => {
+    return ({ subject, since, level, isDormant }) => {
       const { site } = parsePoolId(subject)
-      return unreliableKey(subject, site, (this.#stuckAt.get(subject) ?? since!) - firstAt.get(site)!)
+      // A lasting overload is only a warning, because its pools share. No page about errors at its site tells of it (C11).
+      const part = level === 'warn' && !isDormant ? `${site} overload` : site
+      return unreliableKey(subject, part, (this.#stuckAt.get(subject) ?? since!) - firstAt.get(site)!)
     }
   }
 
