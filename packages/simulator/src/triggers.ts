@@ -109,6 +109,12 @@ export const TRIGGERS: Readonly<Record<string, () => SimulatedHistory>> = {
     history.steps.push(faultStep({ kind: 'uplink', at: 'ns3' }, 20_000), deployStep(judge, 40_000, 'ns1', 'ams'))
     return history
   },
+  'other-site-dies-during-a-deploy': () => {
+    const history = beginHistory(1, layoutOf(['ams', 'ord'], { isSigned: true }), 0)
+    const judge = addTeam(history)
+    history.steps.push(deployStep(judge, 20_000, 'ns1', 'ams'), faultStep({ kind: 'dead', at: 'ord' }, 21_000))
+    return { ...history, endMs: 50_000 }
+  },
   'killed-runner': () => badDay(1, 'a runner is killed'),
   'outage-after-a-deploy': () =>
     withNotices(
@@ -237,6 +243,8 @@ export const TRIGGERS: Readonly<Record<string, () => SimulatedHistory>> = {
   'seldom-probed-tiers-blink': () =>
     blinkHistory(1, { ...DATABASE_BLINK, vantages: 1, blinksMs: [40_000], check: SELDOM }),
   'primary-dies': () => shopHistory({ policy: 'manual' }, 80_000, () => [spell([AMS], 'erring', 1, 75)]),
+  'primary-awaits-failback': () =>
+    withNotices(shopHistory({ policy: 'manual' }, 45_000, () => [spell([AMS], 'erring', 1, 20)])),
   'all-tiers-die': () => shopHistory({ policy: 'manual' }, 50_000, () => [spell([AMS, ORD], 'erring', 1, 45)]),
   'shared-hiccup': () =>
     shopHistory({ policy: 'manual' }, 40_000, () => [spell([ORD], 'erring', 1, 27), spell([AMS], 'erring', 10, 8)]),

@@ -94,6 +94,15 @@ export const WRITTEN: Readonly<Record<string, () => SimulatedHistory>> = {
     addLoss(history, 'ns2', ALL_STORES)
     return history
   },
+  'a site closes to the outside while the only other server is installed again': () => {
+    const history = written(
+      TWO,
+      faultStep({ kind: 'wiped', at: 'ns2' }, WARM_MS, 15_000),
+      faultStep({ kind: 'edge', at: 'ams' }, WARM_MS + 5000),
+    )()
+    addLoss(history, 'ns1', 'ord')
+    return history
+  },
   ...Object.fromEntries(
     [6, 14, 40].flatMap((seconds) =>
       [false, true].map((hasLiar) => [

@@ -11,6 +11,8 @@ export class DeployJudge {
   readonly #answeredAt = new Map<string, number>()
   /** The same for the servers that the vantages of other sites cannot query. */
   readonly #hiddenAt = new Map<string, number>()
+  /** When any server last answered without an address. */
+  readonly #withheldAt = new Map<string, number>()
   #hasDeployed = false
 
   constructor(sites: readonly string[]) {
@@ -23,7 +25,9 @@ export class DeployJudge {
       const away = machines.filter(({ member }) => member.site !== server.member.site)
       const isHidden = !away.some(({ member }) => network.reaches(member, server.member))
       const times = isHidden ? this.#hiddenAt : this.#answeredAt
-      for (const address of ask(world, server, TEAM)?.addresses ?? []) times.set(address, timeline.now)
+      const addresses = ask(world, server, TEAM)?.addresses
+      for (const address of addresses ? this.sites.map((site) => addressOf(world.layout, site)) : [])
+        (addresses!.includes(address) ? times : this.#withheldAt).set(address, timeline.now)
     }
     // After a fault, the judges of notices decide whether a page is true.
     if (!this.#hasDeployed || world.network.episodes.length > 0) return
@@ -41,7 +45,10 @@ export class DeployJudge {
     // A dead pool has no client to lose.
     if (network.statesSince(timeline.now - RISE_MS).some((past) => !past.isUp(address))) return
     const ageMs = timeline.now - (this.#answeredAt.get(address) ?? 0)
-    const isExcused = ageMs >= TTL_MS && timeline.now - (this.#hiddenAt.get(address) ?? 0) < TTL_MS
+    const isHidden = ageMs >= TTL_MS && timeline.now - (this.#hiddenAt.get(address) ?? 0) < TTL_MS
+    // The other pool has died, and the command may have asked a server that has yet to find that.
+    const isDisputed = !network.isUp(other) && timeline.now - (this.#withheldAt.get(address) ?? 0) < ASKED_MS
+    const isExcused = isHidden || (ageMs < TTL_MS && isDisputed)
     world.rule(
       'T7 clients',
       isExcused ? 'ET10' : brokenBy(ageMs < TTL_MS && `${site} is deployed ${ageMs} ms after an answer with it`),
@@ -57,3 +64,5 @@ export class DeployJudge {
 
 /** The check finds within this time that a pool works again, and the answers from before then expire. */
 const RISE_MS = 12_000 + TTL_MS
+/** The last response that a deploy has read before its command is younger. */
+const ASKED_MS = 1500
