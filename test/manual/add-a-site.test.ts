@@ -35,7 +35,7 @@ testHowTo('add-a-site', async (lab, page) => {
   operator.merge('gslb/gslb.yaml', GRANT)
   await operator.run('windrose apply gslb/gslb.yaml --yes')
   await applyTeam('nrt: [203.0.113.30]')
-  expect(await page.through('--dry-run')).toContain('shop: nothing else is up')
+  expect(await page.through('--dry-run')).toContain('clients of shop stay at nrt')
   await applyTeam('fra: [192.0.2.30], nrt: [203.0.113.30]')
   await lab.untilShown('operator', 'windrose deploy begin nrt --dry-run', /could begin now/)
   await page.upTo('Tokyo is closed')

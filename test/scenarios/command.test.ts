@@ -22,7 +22,7 @@ test('a drain needs a reason, and its dry run does not', async () => {
   })
   expect(await server.verb('drain', 'web/fra', '--dry-run')).toEqual({
     code: 0,
-    output: expect.stringMatching(/^warning: web: some clients lose their IPv6 address\nwould set/),
+    output: expect.stringMatching(/^warning: some clients of web lose their IPv6 address\nwould set/),
   })
   expect(await overrides()).toEqual([])
 })

@@ -81,14 +81,38 @@ test.each<[string, ClientsBody['loads'], Partial<ClientsBody>, string]>([
 const detour = (kind, more) => ({ service: 'api', family: 'ipv4', kind, sites: [], ...more })
 
 test.each([
-  [detour('stays'), ['api'], 'Do not shut fra down: api has no other healthy site.'],
-  [detour('stays'), [], 'Do not shut fra down: clients of api stay there.'],
-  [detour('drained', { sites: ['iad'] }), ['api'], 'Clients of api go to iad, which is drained.'],
-  [detour('down', { sites: ['iad', 'sin'] }), ['api'], 'Clients of api go to iad and sin, which are down.'],
-  [detour('no_address', { family: 'ipv6' }), [], 'Some clients of api lose their IPv6 address.'],
-])('the preview of a drain begins with its harm: %j', (outlook, stranded, heading) => {
-  const told = judged([load('iad', 820, 1120)], moved, { preview: { stranded, detours: [outlook] } })
-  expect(told).toEqual({ heading, lead: expect.stringContaining('iad 12 % over its limit'), isRisky: true })
+  [[detour('stays', { sites: ['fra'], share: 1 })], 'Do not shut fra down: all clients of api stay at fra.'],
+  [[detour('stays', { sites: ['fra'], share: 0.1 })], 'Do not shut fra down: 10 % of the clients of api stay at fra.'],
+  [
+    [detour('drained', { sites: ['iad'], share: 0.25 })],
+    'A quarter of the clients of api go to iad, which is drained.',
+  ],
+  [[detour('down', { sites: ['iad', 'sin'] })], 'Some clients of api go to iad and sin, which are down.'],
+  [[detour('down', { sites: ['iad'], family: 'ipv6' })], 'Some IPv6 clients of api go to iad, which is down.'],
+  [[detour('no_address', { family: 'ipv6' })], 'Some clients of api lose their IPv6 address.'],
+  [
+    [
+      detour('drained', { sites: ['iad'], share: 1 }),
+      detour('drained', { sites: ['iad'], share: 1, family: 'ipv6' }),
+      detour('drained', { sites: ['sin'], share: 0.5, service: 'web' }),
+    ],
+    'Some clients of api and web go to iad and sin, which are drained.',
+  ],
+])('the preview of a drain of any share begins with its harm: %j', (detours, heading) => {
+  for (const percent of [100, 25]) {
+    const told = judged([load('iad', 820, 1120)], moved, { preview: { detours }, percent })
+    expect(told).toEqual({ heading, lead: expect.stringContaining('iad 12 % over its limit'), isRisky: true })
+  }
+})
+
+test('a lower share is told as a return', () => {
+  expect(judged([], { moved: 0.3, moves: [{ from: 'iad', to: 'fra', share: 0.3 }] }, { percent: 20 }).heading).toBe(
+    'Lowering the drain of fra to 20 % sends 30 % of recent queries back to fra.',
+  )
+})
+
+test('a drain without a preview is not called harmless', () => {
+  expect(judged([], moved, { preview: undefined }).lead).toBe('')
 })
 
 test('a harm that begins with a booking makes a drain risky, and is not told as present', () => {

@@ -1,5 +1,6 @@
 import type { ClientsBody, DetourBody, PreviewBody } from '@windrose/api'
 import { formatCount, formatFraction, formatList, formatWholePercent } from '@windrose/text'
+import { describeDetours, joinDetours } from './detours.ts'
 import { titlesOf } from './status-words.ts'
 import { WEIGHT_WORDS } from './traffic-words.ts'
 
@@ -8,7 +9,8 @@ export interface DrainOutlook {
   readonly site: string
   /** For their titles. */
   readonly sites: Parameters<typeof titlesOf>[0]
-  readonly preview: Pick<PreviewBody, 'stranded' | 'detours'>
+  /** Undefined while it is missing. */
+  readonly preview: Pick<PreviewBody, 'detours'> | undefined
   /** Undefined until the server has counted who moves. */
   readonly clients: ClientsBody | undefined
   /** The one service that is drained there; default: all. */
@@ -33,12 +35,18 @@ export interface DrainHeadline {
 
 /** Describes the effect of a drain on users, the worst first. */
 export function drainHeadline(outlook: DrainOutlook): DrainHeadline {
-  const { preview, clients, team, percent = 100 } = outlook
-  const detours = percent < 100 ? [] : preview.detours
+  const { preview, clients, team } = outlook
+  const detours = preview?.detours ?? []
   const now = detours.filter(({ from }) => from === undefined)
-  const harms = KINDS.flatMap((kind) => describeDetours(outlook, now, kind))
+  const harms = KINDS.flatMap((kind) =>
+    describeHarm(outlook, joinDetours(now.filter((detour) => detour.kind === kind))),
+  )
   const full = team === undefined && clients !== undefined ? findOverfilled(clients.loads) : undefined
-  const [heading, ...lead] = [...describeMissing(outlook), ...harms, ...describeMoves(outlook, full, now.length > 0)]
+  const [heading, ...lead] = [
+    ...describeMissing(outlook),
+    ...harms,
+    ...describeMoves(outlook, full, preview !== undefined && now.length === 0),
+  ]
   return { heading: heading!, lead: lead.join(' '), isRisky: detours.length > 0 || full !== undefined }
 }
 
@@ -75,37 +83,24 @@ function describeMissing({ site, sites, missing = [] }: DrainOutlook): string[] 
   ]
 }
 
-const KINDS: readonly DetourBody['kind'][] = ['stays', 'down', 'drained', 'no_address']
+const KINDS: readonly DetourBody['kind'][] = ['stays', 'down', 'drained', 'no_address', 'unknown']
 
-function describeDetours(
-  { site, sites, preview }: DrainOutlook,
-  all: readonly DetourBody[],
-  kind: DetourBody['kind'],
-): string[] {
-  const detours = all.filter((detour) => detour.kind === kind)
-  if (detours.length === 0) return []
+/** The sentences about detours of one kind. */
+function describeHarm({ site, sites }: DrainOutlook, detours: readonly DetourBody[]): string[] {
   const titleOf = titlesOf(sites)
-  const names = [...new Set(detours.map(({ service }) => service))]
-  const services = formatList(names)
-  const others = [...new Set(detours.flatMap((detour) => detour.sites))].map(titleOf)
-  if (kind === 'stays') {
-    const why = names.every((name) => preview.stranded.includes(name))
-      ? `${services} ${names.length === 1 ? 'has' : 'have'} no other healthy site`
-      : `clients of ${services} stay there`
+  const texts = describeDetours(detours, titleOf)
+  const kind = detours[0]?.kind
+  if (kind === 'stays')
     return [
-      `Do not shut ${titleOf(site)} down: ${why}.`,
+      `Do not shut ${titleOf(site)} down: ${texts.join(', and ')}.`,
       'A drained site keeps getting the traffic that has nowhere else to go.',
     ]
-  }
-  if (kind === 'no_address') {
-    const families = [...new Set(detours.map(({ family }) => (family === 'ipv4' ? 'IPv4' : 'IPv6')))].sort()
-    return [`Some clients of ${services} lose their ${formatList(families)} address.`]
-  }
-  const goes = `Clients of ${services} go to ${formatList(others)}, which ${others.length === 1 ? 'is' : 'are'} ${kind}.`
-  return kind === 'drained' ? [goes, `Keep ${formatList(others)} running, or end one of the drains.`] : [goes]
+  const sentences = texts.map((text) => `${text[0]!.toUpperCase()}${text.slice(1)}.`)
+  const others = formatList([...new Set(detours.flatMap((detour) => detour.sites))].map(titleOf))
+  return kind === 'drained' ? [...sentences, `Keep ${others} running, or end one of the drains.`] : sentences
 }
 
-function describeMoves(outlook: DrainOutlook, full: Overfilled | undefined, hasDetours: boolean): string[] {
+function describeMoves(outlook: DrainOutlook, full: Overfilled | undefined, isHarmless: boolean): string[] {
   const { site, sites, clients, team, percent = 100, isInForce = clients?.isInForce } = outlook
   const titleOf = titlesOf(sites)
   const name = drainedName(outlook)
@@ -116,33 +111,40 @@ function describeMoves(outlook: DrainOutlook, full: Overfilled | undefined, hasD
     : `Preview: drain ${name}.`
   if (team !== undefined) return [state, 'The services of other owners keep their clients.', ...keeps]
   if (clients === undefined) return [state, ...keeps]
-  const moved = describeMoved(clients, titleOf)
+  const { moved, isReturn } = describeMoved(clients, site, titleOf)
   if (isInForce)
     return [state, moved === undefined ? 'The drain moves no traffic.' : `The drain sends ${moved}.`, ...keeps]
-  const draining = `Draining ${percent < 100 ? `${percent} % of ` : ''}${name}`
+  const draining = isReturn
+    ? `Lowering the drain of ${name} to ${percent} %`
+    : `Draining ${percent < 100 ? `${percent} % of ` : ''}${name}`
   if (full !== undefined) {
     const over = `${draining} would put ${titleOf(full.site)} ${formatWholePercent(full.over)} over its limit.`
-    return [over, ...(moved === undefined ? [] : [`A drain would send ${moved}.`]), ...keeps]
+    return [over, ...(moved === undefined ? [] : [`It would send ${moved}.`]), ...keeps]
   }
   const heading = moved === undefined ? `${draining} moves no traffic.` : `${draining} sends ${moved}.`
-  if (hasDetours || percent < 100) return [heading, ...keeps]
-  return [heading, moved === undefined ? 'No clients go there now.' : MOVING]
+  return [heading, ...(isHarmless && percent === 100 && moved !== undefined ? [MOVING] : keeps)]
 }
 
 const MOVING = 'New connections go elsewhere once cached answers expire. Connected clients stay.'
 
 /** Who moves where; undefined if nobody does. A site without recent queries may still have networks, so these count too. */
-function describeMoved(clients: ClientsBody, titleOf: (site: string) => string): string | undefined {
-  const targetsOf = (some: readonly Pick<ClientsBody, 'moves' | 'weighted'>[]): string => {
-    const moves = some.flatMap(({ moves, weighted }) => (weighted.moved > 0 ? weighted.moves : moves))
-    return formatList([...new Set(moves.map(({ to }) => (to === null ? 'nowhere' : titleOf(to))))])
-  }
-  const { service, weighted, moved } = clients
-  const moving = (clients.services ?? []).filter((moved) => moved.weighted.moved > 0 || moved.moves.length > 0)
+function describeMoved(
+  clients: ClientsBody,
+  site: string,
+  titleOf: (site: string) => string,
+): { readonly moved: string | undefined; readonly isReturn: boolean } {
+  const { service, weighted } = clients
+  const moving = (clients.services ?? [clients]).filter((moved) => moved.weighted.moved > 0 || moved.moves.length > 0)
   // The service on the map must not speak for the others at the site.
-  if (moving.some((moved) => moved.service !== service))
-    return `clients of ${formatCount(moving.length, 'service')} to ${targetsOf(moving)}`
-  if (weighted.moved === 0 && moved === 0) return undefined
-  const [share, by] = weighted.moved > 0 ? [weighted.moved, weighted.by] : [moved, 'networks' as const]
-  return `${formatFraction(share)} ${WEIGHT_WORDS[by]} to ${targetsOf([clients])}`
+  const isAlone = moving.every((moved) => moved.service === service)
+  const moves = (isAlone ? [clients] : moving).flatMap((some) => (some.weighted.moved > 0 ? some.weighted : some).moves)
+  if (moves.length === 0) return { moved: undefined, isReturn: false }
+  const targets = [...new Set(moves.map(({ to }) => to))]
+  const isReturn = targets.length === 1 && targets[0] === site
+  const [share, by] = weighted.moved > 0 ? [weighted.moved, weighted.by] : [clients.moved, 'networks' as const]
+  const who = isAlone
+    ? `${formatFraction(share)} ${WEIGHT_WORDS[by]}`
+    : `clients of ${formatCount(moving.length, 'service')}`
+  const places = formatList(targets.map((to) => (to === null ? 'nowhere' : titleOf(to))))
+  return { moved: `${who} ${isReturn ? 'back ' : ''}to ${places}`, isReturn }
 }

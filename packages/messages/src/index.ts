@@ -14,6 +14,7 @@ export { formatClock, formatClockRange, formatHourMinute } from './clock.ts'
 export { connectedClientsIn, formatConnectedClients } from './connected-clients.ts'
 export { findCountries, nameCountry } from './countries.ts'
 export { departuresOf } from './departures.ts'
+export { describeDetours } from './detours.ts'
 export { drainedName, drainHeadline, findOverfilled } from './drain-headline.ts'
 export {
   answersOf,

@@ -67,7 +67,7 @@ export function startFeatures(options: ServerOptions): { readonly run: ServerRun
     isRunning: (id) => lostServers.isRunning(id),
     listOutside: () => listOutsideServers(server, status.dashboards),
   })
-  const overrides = startOverrides(server, reach) // drains, and forced up or down
+  const overrides = startOverrides(server, reach, (service) => traffic.byClass(service)?.counts) // drains, and forced up or down
   startReload(server, referrers) // reads the configuration again
   startZones(server) // transfers zones from primaries, and notifies secondaries
   startAliases(server, savedAliases) // keeps the addresses of names in other zones

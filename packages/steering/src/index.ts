@@ -85,7 +85,7 @@ export { isCandidate, sumWeights } from './health/pool-state.ts'
 export { mixHash } from './mix-hash.ts'
 export { poolsAfter, reachPools } from './policies/fences.ts'
 export { type PoolFailure, type PoolHealth, poolFailure, poolHealth, presentPoolState } from './pool-health.ts'
-export { COHORT_SEED } from './pools/partial-drain.ts'
+export { bucketsOfPercent, COHORT_SEED } from './pools/partial-drain.ts'
 export { createSiteShares, type SiteShares, WHOLE_SHARE } from './pools/site-shares.ts'
 export {
   allSteps,

@@ -56,6 +56,11 @@ const ClientsRequest = z.strictObject({
     .describe(
       'the name of a site, to preview a drain of it; fra=25% for a share of its clients. A drain in force is compared with the state without it',
     ),
+  replaces: z
+    .string()
+    .max(1000)
+    .exactOptional()
+    .describe('the ids of the drains that the previewed one ends, with commas'),
   from: moment,
   services: z.enum(['all']).exactOptional().describe('all, to add the moves of every service'),
   only: z.enum(['service']).exactOptional().describe('service, to preview draining only this service at the site'),

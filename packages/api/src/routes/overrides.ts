@@ -67,6 +67,10 @@ export const spread = () => ({
         target: z.string(),
         action: z.enum(ACTIONS),
         isEnded: z.boolean().describe('true if it is the end of the override that the servers lack'),
+        isUnknown: z
+          .boolean()
+          .optional()
+          .describe('true if they may have it: this server has restarted, and last heard them after the change'),
         missing: z.array(z.string()).describe('the servers that have not confirmed it, and may answer queries'),
         running: z.array(z.string()).describe('those of them that are known to run: they are heard, or answer queries'),
       }),
@@ -97,9 +101,16 @@ export const DetourBody = named('DetourBody', () =>
     service: z.string(),
     family: z.enum(['ipv4', 'ipv6']),
     kind: z
-      .enum(['stays', 'drained', 'down', 'no_address'])
-      .describe('some clients still get the target, get another site that is drained or down, or lose their address'),
+      .enum(['stays', 'drained', 'down', 'unknown', 'no_address'])
+      .describe(
+        'clients still get the target, newly get a site that is drained, down or without a check result, or lose their address',
+      ),
     sites: z.array(z.string()).describe('the sites that these clients get'),
+    share: z
+      .number()
+      .optional()
+      .describe("their share of the service's clients, 0 to 1, by recent queries; absent if too few queries show it"),
+    area: z.string().optional().describe('the area whose fence holds them; absent if they are not all in one'),
     from: time
       .optional()
       .describe('when another override begins or ends and causes this; absent if it is so from the start'),
@@ -108,7 +119,11 @@ export const DetourBody = named('DetourBody', () =>
 
 const outlook = () => ({
   stranded: z.array(z.string()).describe('services that would have no other healthy endpoint for some clients'),
-  detours: z.array(DetourBody()).describe('where a full drain sends clients other than to a healthy site in service'),
+  detours: z.array(DetourBody()).describe('where clients go other than to a healthy site in service'),
+  replaced: z
+    .array(OverrideBody())
+    .optional()
+    .describe('the drains of the target with another share or end that this one ends; absent if there are none'),
 })
 
 /** The response of `GET /api/v1/overrides/preview`. */
@@ -127,10 +142,6 @@ export const OverrideMadeBody = named('OverrideMadeBody', () =>
       .number()
       .optional()
       .describe('the time after ttlSeconds in which programs may still connect to a drained target; absent if it is 0'),
-    replaced: z
-      .array(OverrideBody())
-      .optional()
-      .describe('the drains of the target with another share that this one ends; absent if there are none'),
   }),
 )
 
@@ -156,6 +167,14 @@ export const OverridesBody = named('OverridesBody', () =>
 
 const action = z.enum(ACTIONS).describe('drain, down or up')
 
+const toShare = (number: z.ZodNumber | z.ZodCoercedNumber<number>) =>
+  number
+    .min(0.01)
+    .max(1)
+    .multipleOf(0.01)
+    .optional()
+    .describe('the share of the clients that a drain moves: 0.01 to 1, in steps of 0.01')
+
 /** The fields of a request for an override. */
 export const OVERRIDE_FIELDS = z.strictObject({
   target,
@@ -166,13 +185,7 @@ export const OVERRIDE_FIELDS = z.strictObject({
     .describe(
       'a name of at most 500 characters; used only with the token of state_dir, because other tokens have names',
     ),
-  share: z
-    .number()
-    .min(0.01)
-    .max(1)
-    .multipleOf(0.01)
-    .optional()
-    .describe('the share of the clients that a drain moves: 0.01 to 1, in steps of 0.01'),
+  share: toShare(z.number()),
   from: moment,
   for: textFor(readDuration).pipe(z.number().min(1).max(1e14)).optional().describe('a duration such as 30m, 2h or 1d'),
   expires: moment,
@@ -211,8 +224,11 @@ export const OVERRIDE_ROUTES = {
   'GET /api/v1/overrides/preview': {
     summary: 'Preview the effect of an override, together with all that overlap its time',
     role: 'read',
-    input: OVERRIDE_FIELDS.pick({ target: true, action: true, from: true, for: true }),
+    input: OVERRIDE_FIELDS.pick({ target: true, action: true, from: true, for: true, expires: true }).extend({
+      share: toShare(z.coerce.number<number>()),
+    }),
     output: PreviewBody,
+    errors: [422],
   },
   'POST /api/v1/overrides': {
     summary: 'Create an override, or return the one that the same request has made; status 200 when dryRun is true',

@@ -1,7 +1,7 @@
 import type { OverrideMadeBody } from '@windrose/api'
 import { drainHeadline, WEIGHT_WORDS } from '@windrose/messages'
 import { print, printNote, progress } from '@windrose/terminal'
-import { formatPercent, formatPlainCount, isFullDrain, parseOverrideTarget, percentOf } from '@windrose/text'
+import { formatPercent, formatPlainCount, parseOverrideTarget, percentOf } from '@windrose/text'
 import type { ControlClient } from '../client/control-client.ts'
 
 const SERVICES_SHOWN = 3
@@ -16,12 +16,12 @@ export async function printMoves(client: Pick<ControlClient, 'call'>, made: Over
   if (action !== 'drain' || target.kind !== 'site' || services.length === 0) return
   const site = target.site
   const percent = percentOf(made.override)
-  if (made.replaced?.some(isFullDrain)) return print(`${100 - percent} % of the clients of ${site} would return to it`)
   const drain = percent < 100 ? `${site}=${percent}%` : site
   const query = {
     service: services[0]!,
     drain,
     services: 'all',
+    ...(made.replaced && { replaces: made.replaced.map(({ id }) => id).join() }),
     ...(startsAt !== createdAt && { from: startsAt }),
   } as const
   progress('computing which clients would move')

@@ -4,7 +4,8 @@ import type { ClientShares } from '@windrose/history'
 import { warnOfGuarantees } from '@windrose/monitoring'
 import { formatList } from '@windrose/text'
 import { findObstacles, type ObstacleKind } from '../overrides/obstacles/find-obstacles.ts'
-import { previewOverride } from '../overrides/preview.ts'
+import { findOverrideScope } from '../overrides/override-effect.ts'
+import { resolveTarget } from '../overrides/override-maker.ts'
 
 type Evaluation = Pick<DrillMadeBody, 'refusals' | 'warnings' | 'predicted'>
 
@@ -23,7 +24,7 @@ export async function evaluateDrill(
   const { fleet } = server
   const { clock } = server.host
   if (site.includes('*')) throw new ApiError(400, `invalid site "${site}": a drill takes one site, not a pattern`)
-  const { affected, ttlSeconds } = previewOverride(server, { target: `site:${site}`, action: 'drain' }).effect
+  const { affected, ttlSeconds } = findOverrideScope(fleet, [resolveTarget(server, `site:${site}`).target])
   const clients: ClientsBody[] = []
   for (const service of affected.services.slice(0, SERVICES_PREDICTED)) {
     signal.throwIfAborted()

@@ -17,7 +17,7 @@ import { isCleared, type TwoPhaseSet } from '@windrose/store'
 import { teamOfAuthor } from '@windrose/system'
 import { formatOverrideTarget } from '@windrose/text'
 import { listTargetNames, readKnownTarget } from '@windrose/what-if'
-import { predictOverride } from './override-effect.ts'
+import { findOverrideScope } from './override-effect.ts'
 import { warnOfDisk } from './override-maker.ts'
 import type { OverrideReach } from './override-reach.ts'
 
@@ -37,7 +37,10 @@ export async function clearNamedOverrides(
   const refused = new Set(meant.flatMap(({ id }, i) => (refusals[i] === undefined ? [] : id)))
   const cleared = meant.filter(({ id }) => !refused.has(id))
   if (cleared.length === 0) throw new ApiError(403, refusals.find((refusal) => refusal !== undefined)!)
-  const { affected, ttlSeconds } = predictOverride(fleet, meant)
+  const { affected, ttlSeconds } = findOverrideScope(
+    fleet,
+    meant.map(({ target }) => target),
+  )
   const areKept = cleared
     .filter(({ id }) => !isTakenOver(fleet.overrides.set, id))
     .map((override) => endOverride(server, override, by))

@@ -1,7 +1,7 @@
 import { createTable } from '@windrose/fleet'
 import { compileSettings, removeSettings, SITES } from '@windrose/server/testing/guarantees'
 import { DOWN, setHealth, UP, withFullDrain } from '@windrose/steering'
-import { predictOverride } from './override-effect.ts'
+import { findOverrideScope, predictLoss } from './override-effect.ts'
 
 afterAll(removeSettings)
 
@@ -11,7 +11,7 @@ const BOTH = { pools: { fra: FRA, iad: IAD } }
 const fencedTo = (sites) => ({ geo: { areas: { 'country:DE': { sites, fence: true }, default: [] } } })
 
 /** All services but `inner` are steered. `cells` are by site, and `loads` are those of `web`. */
-async function predict(services, { site = 'fra', action = 'drain', cells = {}, loads = {} } = {}) {
+async function predict(services, { site = 'fra', action = 'drain', percent, cells = {}, loads = {} } = {}) {
   const steered = Object.keys(services).filter((name) => name !== 'inner')
   const { configuration, geography } = await compileSettings({
     sites: Object.fromEntries(Object.entries(SITES).map(([name, at]) => [name, { at, capacity: 125 }])),
@@ -35,7 +35,12 @@ async function predict(services, { site = 'fra', action = 'drain', cells = {}, l
     overrides: { inForce: [] },
     verdicts: { unreliable: { pools: [], overloads: [], endpoints: new Map() } },
   }
-  return predictOverride(fleet, [{ target: { kind: 'site', site }, action }])
+  const own = { target: { kind: 'site', site }, action, percent }
+  const drained = { index: fleet.endpointIndex, nearby: [], checked: health }
+  return {
+    ...findOverrideScope(fleet, [own.target]),
+    ...predictLoss(fleet, own, drained, { overrides: [], booked: [] })(),
+  }
 }
 
 test('the TTL is the longest one of the affected services, and 0 if none is affected', async () => {
@@ -64,7 +69,7 @@ test('an override affects the services that contain its endpoints, and strands o
 })
 
 const THREE = { ...BOTH.pools, sin: ['192.0.2.3'] }
-const NO_IPV4 = ['web: nothing else is up for IPv4']
+const NO_IPV4 = ['web']
 const ONE_IPV6 = { fra: [...FRA, '2001:db8::1'], iad: IAD }
 const LAST_RESORT = { web: { pools: { fra: FRA }, on_all_down: 'inner' }, inner: { pools: { iad: IAD } } }
 
@@ -75,6 +80,19 @@ test.each([
     { web: BOTH },
     { loads: { fra: 60, iad: 41 } },
     ['iad lacks room: its load would be 101 of 100 queries'],
+  ],
+  ['half of the load has room', { web: BOTH }, { percent: 50, loads: { fra: 60, iad: 70 } }, []],
+  [
+    'half of the load has no room',
+    { web: BOTH },
+    { percent: 50, loads: { fra: 60, iad: 71 } },
+    [expect.stringMatching(/^iad may lack room: its load could reach 101 of 100/)],
+  ],
+  [
+    'a drain rises from 50 % to 75 %, which moves half of what is left',
+    { web: BOTH },
+    { percent: 75, cells: { fra: { ...UP, drain: { owner: 'platform', percent: 50 } } }, loads: { fra: 60, iad: 71 } },
+    [expect.stringMatching(/^iad may lack room: its load could reach 101 of 100/)],
   ],
   ['the load spills on', { web: { pools: THREE } }, { loads: { fra: 90, iad: 90 } }, []],
   [
@@ -96,12 +114,7 @@ test.each([
   ['the others are drained', { web: BOTH }, { cells: { iad: withFullDrain(UP) } }, NO_IPV4],
   ['the others have weight 0', { web: { pools: { fra: FRA, iad: [{ address: IAD[0], weight: 0 }] } } }, {}, NO_IPV4],
   ['IPv6 follows IPv4', { web: { pools: ONE_IPV6 } }, {}, []],
-  [
-    'IPv6 is left alone',
-    { web: { pools: ONE_IPV6, missing_family: 'next_site' } },
-    {},
-    ['web: nothing else is up for IPv6'],
-  ],
+  ['IPv6 is left alone', { web: { pools: ONE_IPV6, missing_family: 'next_site' } }, {}, ['web']],
   [
     'a name serves both families',
     { web: { pools: { ...ONE_IPV6, iad: [{ cname: 'cdn.example' }] }, missing_family: 'next_site' } },
@@ -119,7 +132,7 @@ test.each([
       inner: { pools: { fra: FRA } },
     },
     {},
-    ['web: nothing else is up for IPv4 in the area country:DE, which has a fence'],
+    ['web'],
   ],
   [
     'an alias leads to a stranded service',
@@ -133,6 +146,12 @@ test.each([
     { cells: { sin: DOWN } },
     [expect.stringMatching(/^web: the result is unknown/)],
   ],
-])('the warnings about an override are right when %s', async (_, services, options, warnings) => {
-  expect((await predict(services, options)).warnings).toEqual(warnings)
+])('the stranded services and the warnings of a loss are right when %s', async (_, services, options, expected) => {
+  const { stranded, warnings } = await predict(services, options)
+  expect([...stranded, ...warnings]).toEqual(expected)
+})
+
+test('the last resort of a service affects it only while one of its own endpoints is out of service', async () => {
+  const affected = async (cells) => (await predict(LAST_RESORT, { site: 'iad', cells })).affected.services
+  expect([await affected({}), await affected({ fra: DOWN })]).toEqual([['inner'], ['web', 'inner']])
 })

@@ -11,68 +11,57 @@ import {
   toOverrideBody,
   touchedBy,
 } from '@windrose/core'
+import type { Fleet } from '@windrose/fleet'
 import { warnOfGuarantees } from '@windrose/monitoring'
-import { differInShare, isOfPlatform, matchOverrides, type Override } from '@windrose/overrides'
+import { isOfPlatform, matchOverrides, type Override } from '@windrose/overrides'
 import { idOfNumber } from '@windrose/store'
-import { teamOfAuthor } from '@windrose/system'
 import { formatFirst, formatOverrideTarget } from '@windrose/text'
+import { listTargetNames, readKnownTarget } from '@windrose/what-if'
 import { findLinger } from './linger.ts'
+import { findObstacles } from './obstacles/find-obstacles.ts'
+import { findOverrideScope, type OverrideScope } from './override-effect.ts'
 import type { OverrideReach } from './override-reach.ts'
 import { refuseOveruse } from './overuse.ts'
-import { previewOverride } from './preview.ts'
+import { type Outlook, previewOverride, type QueriesOf } from './preview/preview.ts'
 import { isRepeatOf } from './repeated-request.ts'
+import { findReplaced } from './replaced-drains.ts'
 
 /** An override that its caller may make. It gets its final id when it is made. */
 export interface OverrideDraft {
   readonly override: Override
-  /** It is computed before the override is in force, to compare with the present state. */
-  readonly effect: PreviewBody
+  readonly effect: OverrideScope
+  /** Warnings about the request itself. */
+  readonly notes: readonly string[]
   readonly isForDuration: boolean
   readonly lingerSeconds: number
 }
+
+type AskedOverride = Pick<Request, 'target' | 'action'> & Partial<Request>
+type Request = ParsedInput<'POST /api/v1/overrides'>
 
 /** Turns requests into overrides. */
 export class OverrideMaker {
   readonly #server: Server
   readonly #reach: OverrideReach
+  readonly #queriesOf: QueriesOf
   /** Ids follow each other, so that those of cleared overrides can be kept as ranges. One that expires would leave a gap for ever. */
   readonly #next: { lasting: number; expiring: number }
 
-  constructor(server: Server, reach: OverrideReach) {
+  constructor(server: Server, reach: OverrideReach, queriesOf: QueriesOf) {
     const first = (): number => Number.parseInt(server.host.chance.hex(5), 16)
     this.#server = server
     this.#reach = reach
+    this.#queriesOf = queriesOf
     this.#next = { lasting: first(), expiring: first() }
   }
 
-  /** Checks a request, and changes nothing. Throws an ApiError. */
-  draft(asked: ParsedInput<'POST /api/v1/overrides'>, caller: Caller | undefined): OverrideDraft {
-    const { host, served, fleet } = this.#server
-    const { action, reason, from, for: durationMs, share = 1, outage } = asked
+  /** The override that a request asks for, and its scope. It checks no rights. Throws an ApiError. */
+  #read(asked: AskedOverride, caller: Caller | undefined): Pick<OverrideDraft, 'override' | 'effect' | 'notes'> {
+    const { host, fleet } = this.#server
+    const { action, reason = '', from, for: durationMs, share = 1, outage } = asked
     const createdAt = host.clock.wallMs()
-    const startsAt = from ?? createdAt
-    const expiresAt = durationMs === undefined ? asked.expires : startsAt + durationMs
-    const team = action === 'drain' ? caller?.team : undefined
-    const { target, effect, sharing } = previewOverride(
-      this.#server,
-      { target: asked.target, action, startsAt: from, expiresAt },
-      team,
-    )
-    const isGuessed = target.kind === 'team' && !asked.target.startsWith('team:')
-    if (isGuessed && caller?.others?.some(({ team }) => team !== target.team))
-      throw new ApiError(400, `"${caller.name}" is in several teams: name one, as in ${formatOverrideTarget(target)}`)
-    refuseExcess(served.current.compiled.configuration, caller, touchedBy(target))
-    for (const service of outage ?? []) {
-      if (!sharing.includes(service)) refuseUnaffected(service, effect)
-      // An announcement covers the service at all its sites.
-      refuseExcess(served.current.compiled.configuration, caller, touchedBy({ kind: 'service', service }))
-    }
-    if (from !== undefined && from <= createdAt)
-      throw new ApiError(400, 'from is in the past: leave it out to begin now')
-    if (expiresAt !== undefined && expiresAt <= startsAt) {
-      throw new ApiError(400, from === undefined ? 'expires is in the past' : 'expires is before from')
-    }
-    const times = { ...(from === undefined ? {} : { startsAt }), ...(expiresAt === undefined ? {} : { expiresAt }) }
+    const expiresAt = durationMs === undefined ? asked.expires : (from ?? createdAt) + durationMs
+    const { target, warning } = resolveTarget(this.#server, asked.target, action === 'drain' ? caller?.team : undefined)
     const percent = Math.round(share * 100)
     const override: Override = {
       id: asked.dryRun ? host.chance.hex(5) : '',
@@ -83,30 +72,66 @@ export class OverrideMaker {
       reason,
       author: authorOf(caller, asked.author),
       createdAt,
-      ...times,
+      ...(from !== undefined && { startsAt: from }),
+      ...(expiresAt !== undefined && { expiresAt }),
     }
-    const isForDuration = durationMs !== undefined && from === undefined
-    const lingerSeconds = findLinger(fleet, override, effect.affected.services, asked.linger)
-    return { override, effect, isForDuration, lingerSeconds }
+    return { override, effect: findOverrideScope(fleet, [target]), notes: warning === undefined ? [] : [warning] }
   }
 
-  /** The response to a dry run. It reads the overrides in force at once, and then waits for the proof of the guarantees. */
-  async describe({ override, effect, lingerSeconds }: OverrideDraft, signal: AbortSignal): Promise<OverrideMadeBody> {
-    const { replaced, notes } = findReplaced(override, this.#server.fleet.overrides.inForce)
-    const warnings = effect.warnings.map((text) =>
-      override.percent === undefined ? text : `for a full drain: ${text}`,
-    )
-    // A deploy gives up redundancy on purpose, and dozens of pipelines would queue for the proof.
-    const broken = override.deploy === undefined ? warnOfGuarantees(this.#server, override, signal) : []
+  /** The preview for anybody who may read. Rejects with an ApiError. */
+  async preview(asked: AskedOverride, caller: Caller | undefined): Promise<PreviewBody> {
+    const { override, effect, notes } = this.#read(asked, caller)
+    const outlook = await previewOverride(this.#server, override, this.#queriesOf)
+    return { ...effect, ...outlook, warnings: [...notes, ...outlook.warnings] }
+  }
+
+  /** Checks a request, and changes nothing. Throws an ApiError. */
+  draft(asked: ParsedInput<'POST /api/v1/overrides'>, caller: Caller | undefined): OverrideDraft {
+    const { served, fleet } = this.#server
+    const { override, effect, notes } = this.#read(asked, caller)
+    const { target, outage, createdAt, startsAt: from, expiresAt } = override
+    const isGuessed = target.kind === 'team' && !asked.target.startsWith('team:')
+    if (isGuessed && caller?.others?.some(({ team }) => team !== target.team))
+      throw new ApiError(400, `"${caller.name}" is in several teams: name one, as in ${formatOverrideTarget(target)}`)
+    refuseExcess(served.current.compiled.configuration, caller, touchedBy(target))
+    for (const service of outage ?? []) {
+      refuseUnaffected(fleet, service, override, effect)
+      // An announcement covers the service at all its sites.
+      refuseExcess(served.current.compiled.configuration, caller, touchedBy({ kind: 'service', service }))
+    }
+    if (from !== undefined && from <= createdAt)
+      throw new ApiError(400, 'from is in the past: leave it out to begin now')
+    if (expiresAt !== undefined && expiresAt <= (from ?? createdAt)) {
+      throw new ApiError(400, from === undefined ? 'expires is in the past' : 'expires is before from')
+    }
+    const isForDuration = asked.for !== undefined && from === undefined
+    const lingerSeconds = findLinger(fleet, override, effect.affected.services, asked.linger)
+    return { override, effect, notes, isForDuration, lingerSeconds }
+  }
+
+  /**
+   * The response to a dry run. It reads the state at once, and then waits for the preview and the proof of the guarantees. Neither can
+   * fail it, so neither keeps an operator from a drain.
+   */
+  async describe(draft: OverrideDraft, signal: AbortSignal): Promise<OverrideMadeBody> {
+    const { override, effect, notes, lingerSeconds } = draft
+    const replaced = findReplaced(override, this.#server.fleet.overrides.inForce)
+    const opposed = warnOfPlatform(this.#server, override, effect)
+    const [{ stranded, detours, warnings }, broken] = await Promise.all([
+      previewOverride(this.#server, override, this.#queriesOf).catch(
+        (error: Error): Outlook => ({ stranded: [], detours: [], warnings: [`no preview: ${error.message}`] }),
+      ),
+      // A deploy gives up redundancy on purpose, and dozens of pipelines would queue for the proof.
+      override.deploy === undefined ? warnOfGuarantees(this.#server, override, signal) : [],
+    ])
     return {
       override: toOverrideBody(override),
       ...(replaced.length > 0 && { replaced: replaced.map(toOverrideBody) }),
-      affected: effect.affected,
-      ttlSeconds: effect.ttlSeconds,
-      stranded: effect.stranded,
-      detours: effect.detours,
+      ...effect,
+      stranded,
+      detours,
       ...(lingerSeconds > 0 && { lingerSeconds }),
-      warnings: [...warnings, ...notes, ...warnOfPlatform(this.#server, override, effect), ...(await broken)],
+      warnings: [...notes, ...warnings, ...opposed, ...broken],
       servers: { have: [], missing: [] },
       ...this.#reach.beyondFleet(),
     }
@@ -123,11 +148,11 @@ export class OverrideMaker {
     const server = this.#server
     const { fleet, log } = server
     const { author, createdAt, expiresAt } = draft.override
-    const { replaced } = findReplaced(draft.override, fleet.overrides.inForce)
     const first = [...fleet.overrides.inForce, ...fleet.overrides.planned].find((override) =>
       isRepeatOf(override, draft.override),
     )
-    if (first !== undefined && replaced.length === 0)
+    const replaced = findReplaced(draft.override, fleet.overrides.inForce)
+    if (first !== undefined && findReplaced(first, fleet.overrides.inForce).length === 0)
       return { override: first, response: this.#respond(first, this.describe({ ...draft, override: first }, signal)) }
     refuseOveruse(fleet.overrides, draft.override, replaced)
     const id = idOfNumber(this.#next[expiresAt === undefined ? 'lasting' : 'expiring']++)
@@ -151,42 +176,37 @@ export class OverrideMaker {
   }
 }
 
-function refuseUnaffected(service: string, { affected: { services } }: PreviewBody): void {
-  if (services.includes(service)) return
-  const expected = services.length === 0 ? 'it affects no service' : `name one of ${formatFirst(services, 5)}`
-  throw new ApiError(400, `cannot announce an outage of "${service}", which this override does not affect: ${expected}`)
+/** Reads the target of a request. For a `team`, a site stands for the team's pools there. Throws an ApiError. */
+export function resolveTarget(
+  server: Server,
+  text: string,
+  team?: string,
+): Pick<Override, 'target'> & { readonly warning?: string | undefined } {
+  const read = readKnownTarget(text, listTargetNames(server.served.current.compiled.configuration))
+  if ('problem' in read) throw new ApiError(400, read.problem)
+  const { target } = read
+  return team !== undefined && target.kind === 'site' ? resolveTarget(server, `team:${team}/${target.site}`) : read
 }
 
-/**
- * The drains that a new one replaces: those of its target with another share. A full drain of another author stays, because the
- * site may be switched off; so does that of a drill or a deploy. A team replaces only its own (T6). A planned drain and a deploy
- * replace nothing. A drain that has several targets after a split stays, because the others would serve again.
- */
-function findReplaced(
+/** An outage can be announced for an affected service, and for one that hands out an address of the target at another site. */
+function refuseUnaffected(
+  fleet: Fleet,
+  service: string,
   made: Override,
-  inForce: readonly Override[],
-): { readonly replaced: readonly Override[]; readonly notes: readonly string[] } {
-  const others = inForce.filter((override) => differInShare(override, made))
-  const team = teamOfAuthor(made.author)
-  const mayEnd = ({ id, percent, author, drill, deploy }: Override): boolean =>
-    inForce.filter((override) => override.id === id).length === 1 &&
-    (made.startsAt ?? made.deploy) === undefined &&
-    (team === undefined || team === teamOfAuthor(author)) &&
-    (percent !== undefined || (author === made.author && drill !== true && deploy === undefined))
-  const notes = others
-    .filter((override) => !mayEnd(override))
-    .map(
-      (override) =>
-        `still in force, and the larger share applies: ${describeOverride(override)} (${override.author}, ${override.id})`,
-    )
-  return { replaced: others.filter(mayEnd), notes }
+  { affected: { services } }: OverrideScope,
+): void {
+  if (services.includes(service)) return
+  const question = { target: made.target, overrides: [...fleet.overrides.inForce, made] }
+  if (findObstacles(fleet, question, ['sharing']).some((sharing) => sharing.service === service)) return
+  const expected = services.length === 0 ? 'it affects no service' : `name one of ${formatFirst(services, 5)}`
+  throw new ApiError(400, `cannot announce an outage of "${service}", which this override does not affect: ${expected}`)
 }
 
 /**
  * Warns where a team's override and one of the platform oppose each other. A team's forced "up" has no effect under the platform's drain,
  * even a partial one. Whichever comes second is told.
  */
-function warnOfPlatform({ fleet }: Server, made: Override, { affected }: PreviewBody): readonly string[] {
+function warnOfPlatform({ fleet }: Server, made: Override, { affected }: OverrideScope): readonly string[] {
   const beats = (winner: Override, other: Override): boolean =>
     isOfPlatform(winner) && winner.action !== 'up' && !isOfPlatform(other) && other.action === 'up'
   const opposed = fleet.overrides.inForce.filter((override) => beats(override, made) || beats(made, override))

@@ -1,5 +1,6 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { describeUnconfirmed } from '@windrose/messages'
 import { LostServers } from '@windrose/monitoring'
 import { openApi } from '@windrose/server/testing/control-api'
 import { CONFIG, openFixture, ZONE } from '@windrose/server/testing/server'
@@ -65,6 +66,26 @@ test('the end of a drain is unconfirmed at a server of which nothing is known', 
   expect(await unconfirmed()).toMatchObject([{ id, isEnded: true, missing: ['iad/ns2'] }])
 })
 
+test('after a restart, a silent server is said to lack only the changes since it was last heard', async () => {
+  const { server, api, set, memory, unconfirmed } = await openFleet()
+  const { id } = (await set()).override
+  await api.clear(id)
+  memory.isLost = true
+  const { members } = server.fleet.roster
+  jest
+    .spyOn(server.fleet.roster, 'members', 'get')
+    .mockReturnValue(members.map((peer) => ({ ...peer, isAlive: false })))
+  jest.spyOn(server.fleet.overrides, 'at').mockReturnValue(EMPTY_SET)
+  const heardAt = Date.now() + 1
+  jest.spyOn(server.fleet.roster, 'heardAt').mockReturnValue(heardAt)
+  jest.spyOn(Date, 'now').mockReturnValue(heardAt)
+  await set({ target: 'iad' })
+  expect(describeUnconfirmed({ unconfirmed: await unconfirmed() })).toEqual([
+    'The drain of iad has not reached iad/ns2. Clients may still get iad, so do not shut it down.',
+    'Cannot confirm 1 earlier change of overrides: this server has not heard iad/ns2 since it started.',
+  ])
+})
+
 test.each([{}, { for: '30d' }])('the request %j makes a drain of its own after more than two minutes', async (more) => {
   const { set } = await open()
   const first = await set(more)
@@ -107,11 +128,11 @@ test.each([{}, { for: '2h' }, { share: 0.25 }, { from: FROM, for: '4h' }, { acti
 test('a request makes another override if it differs, if it extends the first, or if the first has ended', async () => {
   const { server, api, set } = await open()
   const now = jest.spyOn(Date, 'now').mockReturnValue(Date.now())
+  const ids = new Set()
   for (const more of [{}, { author: 'bob' }, { reason: 'other' }, { for: '4h' }, { for: undefined }])
-    await set({ for: '2h', ...more })
+    ids.add((await set({ for: '2h', ...more })).override.id)
   now.mockReturnValue(Date.now() + 3_600_000)
-  await set({ for: '2h' })
-  expect(server.fleet.overrides.inForce).toHaveLength(6)
+  expect(ids.add((await set({ for: '2h' })).override.id).size).toBe(6)
   await api.clear('fra')
   await set()
   expect(server.fleet.overrides.inForce).toHaveLength(1)

@@ -1,7 +1,7 @@
 import type { EffectBody, OverridesBody } from '@windrose/api'
 import { awaitServers, listServers, type Server } from '@windrose/core'
 import type { Override } from '@windrose/overrides'
-import { isCleared, isExpired, type TwoPhaseSet } from '@windrose/store'
+import { EMPTY_SET, isCleared, isExpired, type TwoPhaseSet } from '@windrose/store'
 import { formatOverrideTarget } from '@windrose/text'
 
 type ChangeTest = (known: TwoPhaseSet<Override>) => boolean
@@ -59,7 +59,7 @@ export class OverrideReach {
     const nowMs = clock.timeMs()
     // A tentative override is not sent to the others.
     const standing = [...overrides.inForce, ...overrides.planned].filter(({ id }) => set.made.has(id))
-    const gaps = roster.members.flatMap(({ kind, key, vantage, name }) => {
+    const gaps = roster.members.flatMap(({ kind, key, vantage, name, isAlive }) => {
       const server = `${vantage}/${name}`
       if (kind !== 'server' || this.#others.isLost(server)) return []
       const known = overrides.at(key)
@@ -72,13 +72,22 @@ export class OverrideReach {
         )
         .toArray()
       const isRunning = lacked.length + kept.length > 0 && this.#others.isRunning(server)
-      return [...lacked, ...kept].map((override) => ({ override, server, isRunning }))
+      const heardAt = roster.heardAt(key) ?? this.#server.lifecycle.startedAt
+      const isOlder = ({ id, createdAt }: Override): boolean =>
+        (isCleared(set, id) ? (set.cleared.get(id)?.at ?? 0) : createdAt) < heardAt
+      return [...lacked, ...kept].map((override) => ({
+        override,
+        server,
+        isRunning,
+        isUnknown: !isAlive && known === EMPTY_SET && isOlder(override),
+      }))
     })
     const unconfirmed = [...Map.groupBy(gaps, ({ override }) => override.id)].map(([id, some]) => ({
       id,
       target: formatOverrideTarget(some[0]!.override.target),
       action: some[0]!.override.action,
       isEnded: isCleared(set, id),
+      ...(some.every(({ isUnknown }) => isUnknown) && { isUnknown: true }),
       missing: [...new Set(some.map(({ server }) => server))],
       running: [...new Set(some.filter(({ isRunning }) => isRunning).map(({ server }) => server))],
     }))

@@ -3,15 +3,15 @@ import { authorOf, isLimited, type Server, toOverrideBody } from '@windrose/core
 import { clearNamedOverrides } from './clear-overrides.ts'
 import { OverrideMaker } from './override-maker.ts'
 import type { OverrideReach } from './override-reach.ts'
-import { previewOverride } from './preview.ts'
+import type { QueriesOf } from './preview/preview.ts'
 
 /**
  * Operators drain a target, or force it up or down. This feature makes and clears overrides, and warns of their effect
- * (`predictOverride`). The fleet shares and saves them, and applies them to the health table in each `Fleet.step`.
+ * (`previewOverride`). The fleet shares and saves them, and applies them to the health table in each `Fleet.step`.
  */
-export function startOverrides(server: Server, reach: OverrideReach): OverrideMaker {
+export function startOverrides(server: Server, reach: OverrideReach, queriesOf: QueriesOf): OverrideMaker {
   const { routes, fleet } = server
-  const maker = new OverrideMaker(server, reach)
+  const maker = new OverrideMaker(server, reach, queriesOf)
 
   routes.add('GET /api/v1/overrides', async (_, { caller }): Promise<OverridesBody> => {
     const { inForce, planned } = fleet.overrides
@@ -23,10 +23,7 @@ export function startOverrides(server: Server, reach: OverrideReach): OverrideMa
     }
   })
 
-  routes.add('GET /api/v1/overrides/preview', async ({ from, for: durationMs, ...asked }) => {
-    const expiresAt = durationMs === undefined ? undefined : (from ?? server.host.clock.wallMs()) + durationMs
-    return previewOverride(server, { ...asked, startsAt: from, expiresAt }).effect
-  })
+  routes.add('GET /api/v1/overrides/preview', (asked, { caller }) => maker.preview(asked, caller))
 
   routes.add('POST /api/v1/overrides', async (asked, { caller, signal, reply }) => {
     const draft = maker.draft(asked, caller)

@@ -37,6 +37,33 @@ test('a drain with another share replaces the first, up to a full drain and back
   expect([server.fleet.overrides.inForce.length, kept()]).toEqual([1, 0.75])
 })
 
+test('a drain with another end replaces the first in one change, and a repetition replaces nothing', async () => {
+  const first = (await drain({ for: '30m' })).json().override
+  const { override, replaced } = (await drain({ for: '2h', reason: 'takes longer' })).json()
+  expect([replaced, server.fleet.overrides.inForce.map(({ id }) => id)]).toEqual([[first], [override.id]])
+  expect((await drain({ for: '2h', reason: 'takes longer' })).json().override.id).toBe(override.id)
+  expect((await drain({})).json()).toMatchObject({ override: { expiresAt: null }, replaced: [override] })
+})
+
+test.each([
+  ['the full drain of another author', { author: 'bob', for: '30m' }],
+  ['a drain that announces an outage', { for: '30m', outage: ['web'] }],
+])('a later end does not replace %s', async (_, first) => {
+  await drain(first)
+  expect((await drain({ for: '2h' })).json().replaced).toBeUndefined()
+  expect(server.fleet.overrides.inForce).toHaveLength(2)
+})
+
+test('the previews of a lower share show the clients that return, if the user may lower the drain', async () => {
+  const { id } = (await drain({ author: '' })).json().override
+  const preview = async () => (await api.get('/api/v1/overrides/preview?target=fra&action=drain&share=0.2')).json()
+  expect(await preview()).toMatchObject({ replaced: [{ id }], warnings: [] })
+  const { moves } = (await api.get(`/api/v1/clients?service=plain&drain=fra%3D20%25&replaces=${id}`)).json()
+  expect(moves).toEqual([{ from: 'sin', to: 'fra', share: expect.closeTo(0.8) }])
+  await drain({ author: 'bob' })
+  expect((await preview()).warnings).toEqual([expect.stringMatching(/^still in force.*bob/)])
+})
+
 test('a partial drain lifts neither the full drain of another author nor a wider, larger one', async () => {
   await drain({ author: 'bob' })
   expect((await drain({ share: 0.5 })).json().warnings.join()).toContain('still in force, and the larger share applies')

@@ -10,6 +10,8 @@ export interface Loss {
   readonly sites: readonly number[]
   /** Further endpoints, by their rows in the health table. */
   readonly rows?: ReadonlySet<number>
+  /** The part of the load of `rows` that leaves them, 0 to 1; default: all. */
+  readonly share?: number
   /** Endpoints at these sites that go on working. */
   readonly spared?: ReadonlySet<number>
 }

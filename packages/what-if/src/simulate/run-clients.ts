@@ -30,7 +30,7 @@ export interface CountedClients {
  */
 export async function runClients(
   present: PresentState,
-  { service: name, type, drain, only, services }: ClientsRequest,
+  { service: name, type, drain, only, services, replaces }: ClientsRequest,
   known?: CountedFamilies,
 ): Promise<CountedClients | WhatIfRefusal> {
   const geographies = new Geographies(realMachine)
@@ -40,7 +40,9 @@ export async function runClients(
     return { target: `${name}/${site}`, state: 'drained' as const, share }
   })
   const requested = only === undefined ? { kill: [], drain: sites, set: [] } : { kill: [], drain: [], set: pools }
-  const now = await compareStates(present, undefined, requested, geographies)
+  const replaced = replaces?.split(',') ?? []
+  const overrides = present.overrides.filter(({ id }) => !replaced.includes(id))
+  const now = await compareStates({ ...present, overrides }, undefined, requested, geographies)
   if (!('before' in now)) return now
   const { compiled, aliases, nowMs } = present
   const roles = present.health &&
@@ -54,7 +56,8 @@ export async function runClients(
     ...(aliases === undefined ? {} : { aliases }),
     ...roles,
   }
-  const usual = drain === undefined ? await compareStates(allWell, undefined, undefined, geographies) : now
+  const baseline = drain === undefined ? allWell : replaces === undefined ? undefined : present
+  const usual = baseline ? await compareStates(baseline, undefined, undefined, geographies) : now
   if (!('before' in usual)) return usual
   const numbers = new SiteNumbers()
   const siteOf = numbers.reader(compiled.configuration)

@@ -4,7 +4,16 @@ import { type EndpointIndex, type Fleet, type Overload, stateBeforeLoss } from '
 import { type formatOverload, LossPredictor, type PredictedState } from '@windrose/guarantees'
 import { compileTarget, type Override } from '@windrose/overrides'
 import type { Endpoint, HealthTable } from '@windrose/steering'
-import { copyHealth, healthOf, isHealthy, isShedding, setHealth, takesLoad, withFullDrain } from '@windrose/steering'
+import {
+  copyHealth,
+  healthOf,
+  isHealthy,
+  isShedding,
+  partialDrainPercent,
+  setHealth,
+  takesLoad,
+  withFullDrain,
+} from '@windrose/steering'
 import { formatPoolId, type OverrideTarget, parseEndpointId, poolOfId } from '@windrose/text'
 
 /** The predicted load of each site. */
@@ -12,8 +21,10 @@ export type SiteLoads = ClientsBody['loads']
 type FullSites = Parameters<typeof formatOverload>[0]
 type LossPrediction = ReturnType<LossPredictor['predict']>
 
-/** How the time of a drain differs from the present. */
-export interface OtherTime {
+/** How a drain differs from a full one that begins now. */
+interface DrainCircumstances {
+  /** The clients that it moves, 1 to 100. */
+  readonly percent?: number
   readonly health?: HealthTable
   /** These are drained too, so their load moves with that of the target. */
   readonly alsoDrained?: readonly OverrideTarget[]
@@ -35,13 +46,15 @@ export class DrainPrediction {
   readonly #healthy: readonly Endpoint[]
   /** The healthy endpoints that neither wait in reserve nor fail by themselves. Only their load can refuse a deploy (T7). */
   readonly #serving: readonly Endpoint[]
+  /** The part of the target's present load that moves. A partial drain in force has moved some already. */
+  readonly #share: number
   #loss: LossPrediction | undefined
 
   constructor(
     fleet: Fleet,
     target: OverrideTarget,
     how: 'drain' | 'down' = 'drain',
-    { health, alsoDrained = [] }: OtherTime = {},
+    { percent = 100, health, alsoDrained = [] }: DrainCircumstances = {},
   ) {
     const { configuration, maps } = fleet.endpointIndex
     const state = stateBeforeLoss(fleet, maps)
@@ -54,6 +67,11 @@ export class DrainPrediction {
     this.#healthy = [target, ...alsoDrained]
       .flatMap((drained) => this.#match(drained))
       .filter(({ index }) => isHealthy(healthOf(copied, index)))
+    const moved = this.#healthy.reduce(
+      (least, { index }) => Math.min(least, partialDrainPercent(healthOf(state.health, index))),
+      99,
+    )
+    this.#share = alsoDrained.length > 0 ? 1 : Math.max(0, (percent - moved) / (100 - moved))
     const failing = new Set(fleet.verdicts.unreliable.pools.map(({ members }) => poolOfId(members[0]!.id)))
     this.#serving = this.#healthy.filter(
       (endpoint) => !isInReserve(fleet, endpoint) && !failsByItself(fleet, endpoint, failing),
@@ -65,7 +83,7 @@ export class DrainPrediction {
   }
 
   get loss(): LossPrediction {
-    const loss = { how: this.#how, sites: [], rows: rowsOf(this.#healthy) }
+    const loss = { how: this.#how, sites: [], rows: rowsOf(this.#healthy), share: this.#share }
     this.#loss ??= new LossPredictor(this.#configuration, this.#state).predict(loss)
     return this.#loss
   }
@@ -104,7 +122,7 @@ export class DrainPrediction {
     const health = copyHealth(state.health)
     for (const { index } of gone) if (!rows.has(index)) setHealth(health, index, withFullDrain(healthOf(health, index)))
     const predictor = new LossPredictor(configuration, { ...state, health })
-    return predictor.exceedCapacity({ how: this.#how, sites: [], rows })
+    return predictor.exceedCapacity({ how: this.#how, sites: [], rows, share: this.#share })
   }
 
   #match(target: OverrideTarget): readonly Endpoint[] {

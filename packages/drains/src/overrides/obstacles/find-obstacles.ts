@@ -121,6 +121,6 @@ function describe<T>(found: readonly T[], format: (finding: T) => string): reado
 
 function describeUnserved({ dependants: { service }, family, area }: UnservedClients): Reasons['unserved'] {
   const fence = area === undefined ? '' : ` in the area ${area}, which has a fence`
-  const message = `${service.name}: nothing else is up for ${family === 'ipv4' ? 'IPv4' : 'IPv6'}${fence}`
+  const message = `${service.name} has no other healthy endpoint for ${family === 'ipv4' ? 'IPv4' : 'IPv6'}${fence}`
   return { service: service.name, message }
 }

@@ -11,7 +11,7 @@ test('a reader can preview an override: it covers exactly its target, and change
   expect((await preview('site:fra')).json()).toMatchObject({
     affected: { services: ['web', 'plain'] },
     stranded: ['web'],
-    warnings: ['web: nothing else is up for IPv4'],
+    warnings: ['all clients of web stay at fra'],
   })
   expect((await preview('plain/fra')).json()).toEqual({
     affected: { services: ['plain'], endpoints: ['plain/fra/192.0.2.3'] },
@@ -66,7 +66,7 @@ describe('bookings', () => {
     const { id } = (await drain('web/fra', { from: at(2), for: '4h' })).override
     const { warnings, stranded } = await drain('web/iad', { ...times, dryRun: true })
     const told = new RegExp(
-      `^from ${from}, this overlaps the booked drain web/fra: power .*${id}.* Then web: nothing else is up`,
+      `^from ${from}, this overlaps the booked drain web/fra: power .*${id}.* Then all clients of web go to fra, which is drained`,
     )
     expect([stranded, warnings]).toEqual(from ? [['web'], [expect.stringMatching(told)]] : [[], []])
   })

@@ -1,0 +1,123 @@
+import type { DetourBody, PreviewBody } from '@windrose/api'
+import { teamsIn } from '@windrose/config'
+import { ApiError, describeOverride, formatTime, type Server, toOverrideBody } from '@windrose/core'
+import { describeDetours } from '@windrose/messages'
+import { matchOverrides, type Override } from '@windrose/overrides'
+import { TimeSlice } from '@windrose/system'
+import { formatFirst, formatMore, formatOverrideTarget, percentOf } from '@windrose/text'
+import { readDrainedTarget, tableUnder } from '../obstacles/drained-target.ts'
+import { findSharing } from '../obstacles/find-sharing.ts'
+import { predictLoss } from '../override-effect.ts'
+import { findReplaced } from '../replaced-drains.ts'
+import { listPeriods, type OverridePeriod } from './calendar.ts'
+import { findDetours } from './find-detours.ts'
+
+/** What an override would do to clients and to other overrides. */
+export type Outlook = Omit<PreviewBody, 'affected' | 'ttlSeconds'>
+
+/** The recent queries of a service by class of clients; undefined if it has too few. */
+export type QueriesOf = (service: string) => Float64Array | undefined
+
+/** The most periods of a preview. Each period costs as much as a preview without any. */
+const PERIODS_MAX = 20
+/** The longest time that a preview may take. Commands wait twice as long for a response. */
+const PREVIEW_MS = 5000
+
+/**
+ * Compares the answers with and without an override, in each period of its time. The checks are assumed to stay as they are.
+ * The state is read before this returns, and compared in slices, so the caller can make the override meanwhile. Rejects with an
+ * ApiError if that takes too long.
+ */
+export async function previewOverride(
+  { fleet, host: { clock } }: Server,
+  own: Override,
+  queriesOf: QueriesOf,
+): Promise<Outlook> {
+  const { action, createdAt: nowMs } = own
+  if (action === 'up') return { stranded: [], detours: [], warnings: [] }
+  const { inForce, planned } = fleet.overrides
+  const target = readDrainedTarget(fleet, own.target)
+  const matching = matchOverrides([...inForce, ...planned], teamsIn(target.index.configuration))
+  const overridesAt = (row: number): readonly Override[] => matching(target.index.endpoints[row]!.id)
+  const nearby = [...new Set(target.nearby.values().flatMap(overridesAt))]
+  const covering = nearby.filter(
+    (other) => other.action === action && target.rows.values().every((row) => overridesAt(row).includes(other)),
+  )
+  // Without the overrides that already do the same, one in force has the preview that it had before it began.
+  const others = nearby.filter((other) => !covering.includes(other) || other.percent !== own.percent)
+  const replaced = findReplaced(own, inForce)
+  const all = listPeriods(own, others, new Set(planned), PERIODS_MAX + 1)
+  const periods = all.slice(0, PERIODS_MAX).sort((a, b) => a.fromMs - b.fromMs)
+  const losses = periods.map((period) => (period.isRelief ? undefined : predictLoss(fleet, own, target, period)))
+
+  const slice = new TimeSlice(clock)
+  const endsAt = clock.monotonicMs() + PREVIEW_MS
+  await slice.next()
+  const detours = new Map<string, DetourBody>()
+  const stranded = new Set<string>()
+  const told = new Set<string>()
+  const warnings: string[] = []
+  for (const [i, period] of periods.entries()) {
+    const before = tableUnder(target, period.overrides, nowMs)
+    const after = tableUnder(target, [...period.overrides.filter((other) => !replaced.includes(other)), own], nowMs)
+    const found: DetourBody[] = []
+    for (const service of target.services) {
+      if (slice.isOver) await slice.next()
+      if (clock.monotonicMs() > endsAt) throw new ApiError(422, TOO_SLOW)
+      found.push(...findDetours({ target, percent: percentOf(own), before, after }, service, queriesOf(service.name)))
+    }
+    const news = found.filter((detour) => !detours.has(keyOf(detour)))
+    for (const detour of news)
+      detours.set(keyOf(detour), i === 0 ? detour : { ...detour, from: formatTime(period.fromMs) })
+    const loss = losses[i]?.()
+    for (const service of loss?.stranded ?? []) stranded.add(service)
+    const sharing = action === 'drain' ? findSharing(own.target, target, after).map(({ message }) => message) : []
+    const texts = [...sharing, ...describeDetours(news), ...(loss?.warnings ?? [])].filter((text) => !told.has(text))
+    for (const text of texts) told.add(text)
+    warnings.push(...inPeriod(texts, period, i > 0))
+  }
+  const rest = all[PERIODS_MAX]
+  if (rest?.isRelief === false)
+    warnings.push(
+      `bookings from ${formatMinute(rest.fromMs)} on were not compared: give ${formatOverrideTarget(own.target)} an earlier end`,
+    )
+  for (const other of covering)
+    if (percentOf(other) > percentOf(own) && periods[0]!.overrides.includes(other) && !replaced.includes(other))
+      warnings.push(`still in force, and the larger share applies: ${describeWithOwner(other)}`)
+  return {
+    stranded: [...stranded],
+    detours: [...detours.values()],
+    warnings,
+    ...(replaced.length > 0 && { replaced: replaced.map(toOverrideBody) }),
+  }
+}
+
+const TOO_SLOW = `the preview takes more than ${PREVIEW_MS / 1000} s: preview one service, or a shorter time`
+
+function keyOf({ service, family, kind }: DetourBody): string {
+  return `${service} ${family} ${kind}`
+}
+
+/** Names the time and the bookings behind the warnings of a period. The overrides in force are in the status for all to see. */
+function inPeriod(
+  warnings: readonly string[],
+  { fromMs, booked, isRelief }: OverridePeriod,
+  isLater: boolean,
+): readonly string[] {
+  if (warnings.length === 0 || (!isLater && booked.length === 0)) return warnings
+  const cause =
+    isRelief || booked.length === 0
+      ? 'another override has ended'
+      : `this overlaps the booked ${formatFirst(booked.map(describeWithOwner), 3)}`
+  return [
+    `from ${formatMinute(fromMs)}, ${cause}. Then ${warnings.slice(0, 5).join('; ')}${formatMore(warnings.length - 5)}`,
+  ]
+}
+
+function describeWithOwner(override: Override): string {
+  return `${describeOverride(override)} (${override.author}, ${override.id})`
+}
+
+function formatMinute(timeMs: number): string {
+  return `${formatTime(timeMs).slice(0, 16)}Z`
+}
