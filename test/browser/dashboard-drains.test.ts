@@ -1,7 +1,7 @@
 import type { OverridesBody } from '@windrose/api'
 import type { Browser, Page } from 'playwright-core'
 import { openBrowser } from '../../bench/src/measure/open-browser.ts'
-import { findBarriers, keepPicture, openView, signIn } from '../support/browser.ts'
+import { findBarriers, keepPicture, openView, signIn, untilHeading } from '../support/browser.ts'
 import { TestFleet } from '../support/fleet.ts'
 import { eventually } from '../support/processes.ts'
 import { startServer, type TestServer } from '../support/server.ts'
@@ -94,7 +94,7 @@ ${fleet.health(vantage)}
     expect(await listOverrides()).toHaveLength(1)
     await page.route('**/api/v1/overrides/*', (route) => route.abort(), { times: 1 })
     await page.getByRole('button', { name: 'Cancel the drain of fra' }).click()
-    await page.getByRole('alert').getByText('The outcome is unknown').waitFor()
+    await inDialog('The outcome is unknown')
   })
 
   test('a start of the current minute is now, and the dialog names the day of an earlier one', async () => {
@@ -124,8 +124,18 @@ ${fleet.health(vantage)}
     await page.getByLabel('Expires').selectOption('2h')
     await page.getByLabel('Start').fill(from.slice(11, 16))
     await page.getByLabel('Share of the clients').fill('25')
-    await inDialog(/Warning for a full drain: .*switch swap/)
+    await inDialog(/Warning: .*switch swap/)
     await keepPictures('drain-overlap')
+  })
+
+  test('a drain is not called done while a dead server lacks it', async () => {
+    await iad.halt('SIGKILL')
+    await openDialog()
+    await confirm().click()
+    await untilHeading(page, 'Do not shut Frankfurt down: iad/ns1 has not confirmed the drain.')
+    await keepPictures('drain-dead-server')
+    await iad.start()
+    await untilHeading(page, 'Frankfurt is drained.')
   })
 
   test('without the store, the page names the server that lacks an undrain, and a drain', async () => {
@@ -144,5 +154,17 @@ ${fleet.health(vantage)}
     await page.getByText(/The drain of fra has not reached iad\/ns1.* do not shut it down/).waitFor()
     await page.getByText('Not yet at iad/ns1.').waitFor()
     await keepPictures('drain-unconfirmed')
+  })
+
+  test('after a restart without the store, the page tells the real gaps from the changes that it cannot confirm', async () => {
+    await fra.halt()
+    await fra.start()
+    await signIn(page, fra)
+    await openView(page, `${fra.api}/#drain?site=fra`)
+    await page.getByText(/^Cannot confirm \d+ earlier changes of overrides/).waitFor()
+    await page
+      .getByText(/^The end of the drain of (iad|fra|iad and fra|fra and iad) has not reached iad\/ns1/)
+      .waitFor()
+    await keepPictures('drain-cannot-confirm')
   })
 })

@@ -84,11 +84,11 @@ ${fleet.health(vantage)}
 
   test('warns before the sign-in that a drain of the site leaves admin without another site', async () => {
     await openView(page, `${ord.api}/#drain?site=ams`)
-    await heading('Do not shut Amsterdam down: admin has no other healthy site.')
+    await heading('Do not shut Amsterdam down: all clients of admin stay at Amsterdam.')
     expect((await listRows(page, '12 affected services'))[0]).toBe('admin')
     await keepPicture(page, 'night-preview')
     await button('Drain all 12 services at Amsterdam anyway …').click()
-    await page.locator('dialog', { hasText: 'Warning: admin: nothing else is up' }).waitFor()
+    await page.locator('dialog', { hasText: 'Warning: all clients of admin stay at ams' }).waitFor()
     expect(await page.getByLabel('Token').count()).toBe(0)
     await keepPicture(page, 'night-dialog')
     await button('Cancel').click()

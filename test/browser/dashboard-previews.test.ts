@@ -76,7 +76,7 @@ async function look(name) {
 
 test('the preview of the last site in service says that its clients go to the drained one, before and during the drain', async () => {
   await drain('iad')
-  await open('drain?site=fra&service=api', 'Clients of api go to iad, which is drained.')
+  await open('drain?site=fra&service=api', 'All clients of api go to iad, which is drained.')
   await rowOf('affected service', '100 % to iad').waitFor()
   await look('drain-to-drained')
   await drain('api/fra')
@@ -100,7 +100,7 @@ test('a partial drain in force is shown with its effect, and is not offered agai
   await look('drain-partial')
 })
 
-test('a booking and a forced up leave the button for a drain now, and the preview names the booking that it meets', async () => {
+test('a booking and a forced up leave the button for a drain now, and only a drain that lasts until the booking is warned of it', async () => {
   await drain('iad', '--from', '2099-01-04T02:00Z', '--for', '4h')
   await server.verb('override', 'set', 'sin', 'up', '--reason', 'checks are wrong')
   for (const site of ['iad', 'sin']) {
@@ -108,10 +108,84 @@ test('a booking and a forced up leave the button for a drain now, and the previe
     await page.getByRole('button', { name: /^Drain / }).waitFor()
   }
   await open('drain?site=fra', 'Draining fra sends')
+  expect(await page.getByText('overlaps').count()).toBe(0)
+  await page.getByRole('button', { name: /^Drain / }).click()
+  await page.getByLabel('Expires').selectOption('')
   await page
-    .getByText(/from 2099-01-04T02:00Z, this overlaps the booked drain site:iad: work .* Then api: nothing else is up/)
+    .getByText(
+      /from 2099-01-04T02:00Z, this overlaps the booked drain site:iad: work .* Then .*all clients of api go to iad/,
+    )
     .waitFor()
   await look('drain-booked')
+  await open('explain', 'Explain the answer')
+  await page.locator('dialog').waitFor({ state: 'detached' })
+  await drain('api/fra', '--for', '30m')
+  await open('drain?site=fra&service=api', 'api at fra is drained.')
+  await page.getByText('The drain moves no traffic.').waitFor()
+  expect(await page.getByText('overlaps').count()).toBe(0)
+})
+
+test('the preview of a partial drain says how many clients go to a drained site', async () => {
+  await drain('iad')
+  await open('drain?site=fra&service=api&share=25', 'A quarter of the clients of api go to iad, which is drained.')
+  await page.getByRole('button', { name: 'Drain api at fra anyway' }).waitFor()
+  await look('drain-partial-to-drained')
+})
+
+test('the page lowers and extends a full drain without a gap, and the focus stays in the view', async () => {
+  const listDrains = async () => JSON.parse((await server.verb('override', 'list', '--json')).output)
+  const confirm = async () => {
+    await page.getByLabel('Reason').press('Enter')
+    await page.locator('dialog').waitFor({ state: 'detached' })
+    await page.locator('main:focus').waitFor()
+  }
+  await open('drain?site=iad&service=api', 'Draining api at iad sends all')
+  await page.getByRole('button', { name: /^Drain api/ }).press('Enter')
+  await page.getByLabel('Reason').fill('power work')
+  await confirm()
+  const [first] = await listDrains()
+
+  await page.getByRole('button', { name: /^Extend the drain/ }).click()
+  await page.getByText('It replaces the drain by administrator without a gap').waitFor()
+  expect(await page.getByLabel('Expires').inputValue()).toBe('8h')
+  await look('drain-extend')
+  await confirm()
+  const [extended, ...others] = await listDrains()
+  expect([extended.expiresAt > first.expiresAt, extended.reason, others]).toEqual([true, 'power work', []])
+
+  await page.getByLabel('Clients to move, in %').fill('20')
+  await untilHeading(page, /^Lowering the drain of api at iad to 20.% sends 80.% of .* back to iad/)
+  await look('drain-lower')
+  await page.getByRole('button', { name: /^Change the drain/ }).click()
+  await confirm()
+  expect(await listDrains()).toMatchObject([{ share: 0.2, expiresAt: extended.expiresAt }])
+})
+
+test.each([
+  ['fails', (route) => route.fulfill({ status: 500, json: { detail: 'broken' } }), 'No preview: broken.'],
+  ['never comes', () => {}, 'Calculating which clients move'],
+])('the page makes a drain although its preview %s', async (_, handle, lead) => {
+  await open('explain', 'Explain the answer')
+  await page.route('**/overrides/preview?*', handle)
+  await open('drain?site=sin', 'Preview: drain sin.')
+  await page.getByText(lead).waitFor()
+  await page.getByRole('button', { name: 'Drain sin' }).click()
+  await page.getByLabel('Reason').fill('fire')
+  await page.getByLabel('Reason').press('Enter')
+  await untilHeading(page, 'sin is drained.')
+  await page.unrouteAll({ behavior: 'ignoreErrors' })
+})
+
+test('the page shows five warnings, and offers the rest', async () => {
+  const warnings = Array.from({ length: 9 }, (_, i) => `trouble ${i + 1}`)
+  await page.route('**/overrides/preview?*', async (route) =>
+    route.fulfill({ json: { ...(await (await route.fetch()).json()), warnings } }),
+  )
+  await open('drain?site=fra&service=web', 'Draining web at fra')
+  expect(await page.getByText('Warning: trouble').count()).toBe(5)
+  await page.getByRole('button', { name: 'Show all 9 warnings' }).click()
+  await page.getByText('Warning: trouble 9').waitFor()
+  await page.unrouteAll({ behavior: 'ignoreErrors' })
 })
 
 test('the field for the share, the preview and the dialog agree while it is typed, and after the button Back', async () => {
@@ -134,7 +208,7 @@ test('a drain in force is not credited with the moves of an outage, and Explain 
   await open('explain?name=api.gslb.example&client=81.2.69.142', 'This client gets fra, because iad is down.')
   await page.getByText('the policy does not use the location').waitFor()
   await drain('api/fra')
-  await open('drain?site=fra&service=api', 'Do not shut fra down: api has no other healthy site.')
+  await open('drain?site=fra&service=api', 'Do not shut fra down: all clients of api stay at fra.')
   await page.getByText('The drain moves no traffic.').waitFor()
   expect(await textOf(rowOf('affected service', 'api').locator('td').nth(2))).toBe('none')
 })
@@ -167,8 +241,13 @@ test('Explain tells a static name from one that does not exist, and from one in 
 })
 
 test('a token that is limited to a site is offered only that site', async () => {
+  await drain('iad')
+  await drain('web/fra')
   await signIn(page, server, LIMITED)
   await page.goto(`${server.api}/?again#drain?site=iad`)
   await untilHeading(page, /fra/)
   expect(await page.getByLabel('Site').locator('option').allInnerTexts()).toEqual(['fra'])
+  await page.goto(`${server.api}/#now`)
+  await page.getByRole('button', { name: /^Undrain web/ }).waitFor()
+  expect(await page.getByRole('button', { name: 'Undrain iad' }).count()).toBe(0)
 })

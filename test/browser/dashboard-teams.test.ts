@@ -3,7 +3,17 @@ import { hashToken } from '@windrose/system'
 import type { Browser } from 'playwright-core'
 import { openBrowser } from '../../bench/src/measure/open-browser.ts'
 import { freePort } from '../../packages/store/src/testing/free-port.ts'
-import { findBarriers, keepPicture, listRows, openView, signIn, textOf, untilHeading } from '../support/browser.ts'
+import {
+  findBarriers,
+  keepPicture,
+  listRows,
+  openView,
+  READ_TOKEN,
+  READER,
+  signIn,
+  textOf,
+  untilHeading,
+} from '../support/browser.ts'
 import { Origin } from '../support/origins.ts'
 import { eventually } from '../support/processes.ts'
 import { startServer, type TestServer } from '../support/server.ts'
@@ -42,7 +52,7 @@ teams:
       zone: ZONE,
       'shop.yaml': teamFile('shop', '127.0.8'),
       'wiki.yaml': teamFile('wiki', '127.0.9'),
-      'tokens.yaml': `ann: { role: operate, team: shop, sha256: ${hashToken(TOKEN)} }`,
+      'tokens.yaml': `${READER}ann: { role: operate, team: shop, sha256: ${hashToken(TOKEN)} }`,
     },
     { control: (own) => `listen: ${own}, tokens: tokens.yaml` },
   )
@@ -127,6 +137,33 @@ test('the dashboard shows the chosen team, keeps it in the URL, and names a team
   await untilHeading(page, 'There is no team "mail".')
 })
 
+test('a reader who signs in with a token that may not make or end the drain is told so', async () => {
+  const page = await browser.newPage()
+  page.setDefaultTimeout(120_000)
+  const signInAsAnn = async () => {
+    await page.getByLabel('Token').fill(TOKEN)
+    await page.getByLabel('Token').press('Enter')
+  }
+  await server.verb('drain', 'web/iad', '--reason', 'of the platform')
+  await signIn(page, server, READ_TOKEN)
+  await openView(page, `${server.api}/#drain?site=iad&service=wiki`)
+  await page.getByRole('button', { name: /^Drain wiki/ }).click()
+  await page.getByLabel('Reason').fill('repairs')
+  await page.getByLabel('Reason').press('Enter')
+  await signInAsAnn()
+  await page.locator('select[name=service] option', { hasText: 'All services of shop' }).waitFor({ state: 'attached' })
+  await page.locator('dialog', { hasText: /Nothing was changed: "ann" is limited to the team shop/ }).waitFor()
+  await keepPicture(page, 'team-refused')
+
+  await signIn(page, server, READ_TOKEN)
+  await openView(page, `${server.api}/?again#drain?site=iad&service=web`)
+  await page.getByRole('button', { name: 'Undrain web/iad' }).click()
+  await signInAsAnn()
+  await page.locator('dialog', { hasText: /Still active: "ann" is limited to the team shop/ }).waitFor()
+  await server.verb('undrain', 'web/iad')
+  await page.close()
+})
+
 test('a member of a team is offered its own pools and drains, and no others', async () => {
   const page = await browser.newPage({ viewport: { width: 1440, height: 900 } })
   page.setDefaultTimeout(120_000)
@@ -145,7 +182,7 @@ test('a member of a team is offered its own pools and drains, and no others', as
   await page.getByRole('button', { name: 'Drain Frankfurt for team shop', exact: true }).click()
   await untilHeading(page, 'Frankfurt for team shop is drained.')
   await page.locator('dialog').waitFor({ state: 'hidden' })
-  expect(await buttons()).toEqual(['Undrain team:shop/fra'])
+  expect(await buttons()).toEqual(['Extend the drain of Frankfurt for team shop …', 'Undrain team:shop/fra'])
   await openView(page, page.url())
   await keepPicture(page, 'team-drain')
   await page.goto(`${server.api}/#now`)

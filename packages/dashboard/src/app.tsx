@@ -9,6 +9,7 @@ import { PageSessionContext, useOwnSession } from './client/session.ts'
 import { GapsContext } from './client/use-response.ts'
 import { MainMessage } from './common/main-message.tsx'
 import { DrainView } from './drain/drain-view.tsx'
+import { DialogHolder } from './drain/page-dialog.tsx'
 import { UnconfirmedChanges } from './drain/unconfirmed.tsx'
 import { ExplainView } from './explain/explain-view.tsx'
 import { FleetView } from './fleet/fleet-view.tsx'
@@ -111,7 +112,9 @@ export function App(): JSX.Element {
           >
             <UnconfirmedChanges status={status} />
             <GapsContext value={live.gaps}>
-              <View status={status} asked={asked} />
+              <DialogHolder>
+                <View status={status} asked={asked} />
+              </DialogHolder>
             </GapsContext>
           </div>
         )}

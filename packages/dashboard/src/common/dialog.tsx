@@ -7,7 +7,7 @@ interface DialogProps {
   readonly children: ComponentChildren
 }
 
-/** A modal dialog; Escape closes it. The focus then returns to where it was. */
+/** A modal dialog; Escape closes it. The focus then returns to where it was, unless it has been put elsewhere. */
 export function Dialog({ title, onClose, children }: DialogProps): JSX.Element {
   const element = useRef<HTMLDialogElement>(null)
   const id = useId()
@@ -15,7 +15,7 @@ export function Dialog({ title, onClose, children }: DialogProps): JSX.Element {
     const opener = document.activeElement as HTMLElement | null
     element.current?.showModal()
     // The browser does this only for a dialog that is closed, not for one that is removed.
-    return () => queueMicrotask(() => opener?.focus())
+    return () => queueMicrotask(() => document.activeElement === document.body && opener?.focus())
   }, [])
   return (
     <dialog ref={element} onClose={onClose} aria-labelledby={id}>

@@ -10,8 +10,7 @@ interface AffectedServicesProps {
   readonly site: string
   /** The services that the drain covers. */
   readonly affected: PreviewBody['affected']['services']
-  /** The services that have no other healthy site. */
-  readonly stranded: readonly string[]
+  readonly detours: PreviewBody['detours']
   readonly isDrained: boolean
   /** Undefined until they are computed. */
   readonly moves: ClientsBody['services'] | undefined
@@ -23,7 +22,7 @@ interface AffectedServicesProps {
 export function AffectedServices({
   site,
   affected,
-  stranded,
+  detours,
   isDrained,
   moves,
   mark,
@@ -32,6 +31,7 @@ export function AffectedServices({
   const { body: past } = useResponse('GET /api/v1/incidents', { limit: 100 }, mark)
   const last = past?.incidents.find((incident) => incident.site === site)
   const moveOf = new Map(moves?.map((moved) => [moved.service, moved]))
+  const stranded = new Set(detours.flatMap(({ service, family }) => (family === 'ipv4' ? service : [])))
   const rows = affected.map((service) => {
     const pools = all?.services.find((listed) => listed.service === service)?.sites
     const others = pools?.flatMap((pool) => (pool.site !== site && pool.up > 0 ? pool.site : []))
@@ -40,13 +40,13 @@ export function AffectedServices({
       move: moveOf.get(service),
       own: pools?.find((pool) => pool.site === site),
       others,
-      isStranded: stranded.includes(service),
+      isStranded: stranded.has(service),
     }
   })
   const sorted = worstFirst(rows, ({ isStranded, others, own, move }) =>
     isStranded || others?.length === 0 ? 3 : own?.down ? 2 : (move?.weighted.moved ?? 0),
   )
-  const [shown, more] = useFirstRows(sorted, Math.max(15, stranded.length), 'services')
+  const [shown, more] = useFirstRows(sorted, Math.max(15, stranded.size), 'services')
   return (
     <section class="first" aria-busy={isOld}>
       <h2>{formatCount(affected.length, 'affected service')}</h2>

@@ -1,15 +1,18 @@
-import type { OverrideBody, PreviewBody } from '@windrose/api'
-import { formatHourMinute } from '@windrose/messages'
-import { formatCount, formatList, formatRoughDuration } from '@windrose/text'
+import type { Input, OverrideBody, PreviewBody } from '@windrose/api'
+import { formatClock, formatHourMinute } from '@windrose/messages'
+import { formatCount, formatList, formatRoughDuration, readDuration, readPercent } from '@windrose/text'
 import type { JSX, TargetedSubmitEvent } from 'preact'
 import { useRef, useState } from 'preact/hooks'
 import { api } from '../client/api.ts'
 import { serverNow } from '../client/server-clock.ts'
 import { useSession } from '../client/session.ts'
-import { type Fetched, useResponse } from '../client/use-response.ts'
+import { useResponse } from '../client/use-response.ts'
 import { Dialog } from '../common/dialog.tsx'
+import type { OverrideEnd } from './chosen-drain.ts'
+import { focusResult, useShowDialog } from './page-dialog.tsx'
 import { describeStart, readStartTime } from './start-time.ts'
 import { isUnknownOutcome } from './unconfirmed.tsx'
+import { Warnings } from './warnings.tsx'
 
 /** An override that a button offers. */
 export interface OverrideOptions {
@@ -20,75 +23,85 @@ export interface OverrideOptions {
   readonly title: string
   /** The suggested start in epoch milliseconds; default: now. */
   readonly from?: number | undefined
-  /** Suggests no end: a failed site must not return while nobody watches. */
-  readonly isLasting?: boolean
+  /** The suggested end: see `suggestEnd`. */
+  readonly end: OverrideEnd
+  /** The drain in force that this one changes. */
+  readonly changed?: OverrideBody | undefined
+  /** Suggests the first end that is later than that of `changed`. */
+  readonly isExtension?: boolean
   /** The suggested share of a drain, 1 to 100; default: all clients. */
   readonly percent?: number
 }
 
-/** What an override would affect. It is requested again when `mark` changes. */
-export function usePreview(target: string, action: OverrideBody['action'], mark?: string): Fetched<PreviewBody> {
-  return useResponse('GET /api/v1/overrides/preview', { target, action }, mark)
-}
-
 const MEANINGS: Readonly<Record<OverrideBody['action'], string>> = {
-  drain: 'New traffic goes elsewhere, unless nothing else is up.',
+  drain: 'New connections go elsewhere. Clients that have no other healthy site stay.',
   down: 'It gets no traffic, regardless of health checks.',
   up: 'It gets traffic, regardless of health checks.',
 }
 
-/** Suggested durations, because an override without an end is easily forgotten. */
-const SPANS = {
+/** The durations to choose from. */
+const SPANS: Readonly<Record<string, string>> = {
   '30m': 'after 30 minutes',
   '2h': 'after 2 hours',
   '8h': 'after 8 hours',
   '1d': 'after a day',
   '': 'never',
-} as const
+}
+/** The choice that keeps the end of the changed drain. */
+const KEPT = 'kept'
+
+function chooseSpan({ end, isExtension }: OverrideOptions): string {
+  if (end.expires === undefined) return end.for ?? ''
+  const leftMs = Date.parse(end.expires) - serverNow()
+  return isExtension ? (Object.keys(SPANS).find((span) => Number(readDuration(span)) > leftMs + 60_000) ?? '') : KEPT
+}
 
 /** Shows the effect of an override, asks for the reason, and makes the override. */
-function OverrideDialog({
-  target,
-  action,
-  title,
-  from,
-  isLasting,
-  percent: suggested = 100,
-  onClose,
-}: OverrideOptions & { readonly onClose: () => void }): JSX.Element {
-  const { operate } = useSession()
+function OverrideDialog({ onClose, ...options }: OverrideOptions & { readonly onClose: () => void }): JSX.Element {
+  const { target, action, title, from, end, changed, percent: suggested = 100 } = options
+  const { operate, known } = useSession()
   const [time, setTime] = useState(from === undefined ? '' : formatHourMinute(from, 60_000))
   // The day is fixed when the time is typed, so a start that passes while the dialog is open does not move to tomorrow.
   const [start, setStart] = useState(from)
-  const [span, setSpan] = useState<string>(isLasting ? '' : '2h')
+  const [span, setSpan] = useState(() => chooseSpan(options))
+  const spans = { ...(end.expires && { [KEPT]: `as before, at ${formatClock(end.expires, serverNow())}` }), ...SPANS }
   const [percent, setPercent] = useState(String(suggested))
-  const timesAt = (now: number): { readonly from?: string; readonly for?: string } => ({
-    ...(start !== undefined && start > now && { from: new Date(start).toISOString() }),
-    ...(span !== '' && { for: span }),
-  })
-  const { body: effect, error: previewError } = useResponse('GET /api/v1/overrides/preview', {
+  const share = (readPercent(`${percent}%`) ?? 100) / 100
+  const requestAt = (now: number): Input<'GET /api/v1/overrides/preview'> => ({
     target,
     action,
-    ...timesAt(serverNow()),
+    ...(action === 'drain' && { share }),
+    ...(start !== undefined && start > now && { from: new Date(start).toISOString() }),
+    ...(span === KEPT ? end : span !== '' && { for: span }),
   })
+  const { body: effect, error: previewError } = useResponse(
+    'GET /api/v1/overrides/preview',
+    requestAt(serverNow()),
+    known?.user ?? '',
+  )
   const [error, setError] = useState<Error>()
   // A second click may come before the next render.
   const isSending = useRef(false)
   const send = (event: TargetedSubmitEvent<HTMLFormElement>): void => {
     event.preventDefault()
     const reason = String(new FormData(event.currentTarget).get('reason'))
-    const share = action === 'drain' ? { share: Number(percent) / 100 } : {}
+    // An outage that was announced stays so, but only a drain with an end can announce one.
+    const outage = changed?.outage && span !== '' && { outage: [...changed.outage] }
     operate(() => {
       if (isSending.current) return
       isSending.current = true
       setError(undefined)
       // Without a signal: a change that was confirmed must be made even if its dialog closes.
-      api
-        .call('POST /api/v1/overrides', { target, action, reason, ...share, ...timesAt(serverNow()) })
-        .then(onClose, (failure: Error) => {
+      api.call('POST /api/v1/overrides', { ...requestAt(serverNow()), reason, ...outage }).then(
+        () => {
+          onClose()
+          focusResult()
+        },
+        (failure: Error) => {
           isSending.current = false
           setError(failure)
-        })
+        },
+      )
     })
   }
   return (
@@ -97,15 +110,16 @@ function OverrideDialog({
         {MEANINGS[action]}{' '}
         {effect ? describeEffect(effect) : previewError ? `No preview: ${previewError}.` : 'Loading the preview …'}
       </p>
-      {effect?.warnings.map((warning) => (
-        <p key={warning} class="harm">
-          Warning{Number(percent) < 100 && ' for a full drain'}: {warning}
+      {effect?.replaced?.map((drain) => (
+        <p key={drain.id}>
+          It replaces the drain by {drain.author} without a gap: {drain.reason}
         </p>
       ))}
+      <Warnings texts={effect?.warnings ?? []} class="harm" />
       <form class="form" onSubmit={send}>
         <label>
           Reason
-          <input name="reason" required maxLength={500} autoComplete="off" />
+          <input name="reason" required maxLength={500} autoComplete="off" defaultValue={changed?.reason} />
         </label>
         {action === 'drain' && (
           <label>
@@ -137,7 +151,7 @@ function OverrideDialog({
         <label>
           Expires
           <select name="span" value={span} onChange={(event) => setSpan(event.currentTarget.value)}>
-            {Object.entries(SPANS).map(([value, words]) => (
+            {Object.entries(spans).map(([value, words]) => (
               <option key={value} value={value}>
                 {words}
               </option>
@@ -178,14 +192,11 @@ interface OverrideButtonProps extends OverrideOptions {
 
 /** Opens the preview of an override. Everybody may see that: the sign-in comes when it is confirmed. */
 export function OverrideButton({ label, isLink, ...request }: OverrideButtonProps): JSX.Element {
-  // The options are copied, so that the dialog keeps its action when the health of the target changes.
-  const [opened, setOpened] = useState<OverrideOptions>()
+  const show = useShowDialog()
+  const open = (): void => show(<OverrideDialog {...request} onClose={() => show(undefined)} />)
   return (
-    <>
-      <button type="button" class={isLink ? 'link' : 'main'} onClick={() => setOpened(request)}>
-        {label ?? request.title} …
-      </button>
-      {opened && <OverrideDialog {...opened} onClose={() => setOpened(undefined)} />}
-    </>
+    <button type="button" class={isLink ? 'link' : 'main'} onClick={open}>
+      {label ?? request.title} …
+    </button>
   )
 }

@@ -2,9 +2,10 @@ import type { OverrideBody, StatusBody } from '@windrose/api'
 import { formatClock, formatDrained, targetName } from '@windrose/messages'
 import { formatList, formatRoughDuration } from '@windrose/text'
 import type { JSX } from 'preact'
-import { useState } from 'preact/hooks'
 import { api } from '../client/api.ts'
 import { useSession } from '../client/session.ts'
+import { Dialog } from '../common/dialog.tsx'
+import { focusResult, useShowDialog } from './page-dialog.tsx'
 import { useRights } from './rights.ts'
 import { isUnknownOutcome } from './unconfirmed.tsx'
 
@@ -36,17 +37,20 @@ function Override({ status, override }: { status: StatusBody; override: Override
   const { id, target, action, author, reason, startsAt, expiresAt } = override
   const { operate } = useSession()
   const { mayEnd } = useRights(status)
-  const [error, setError] = useState<Error>()
-  const end = (): void => {
-    api.call('DELETE /api/v1/overrides/{target}', { target: id }).catch(setError)
-  }
+  const show = useShowDialog()
   const name = targetName(target)
   const now = Date.parse(status.now)
   const cachedMs = 1000 * status.services.reduce((max, { ttl }) => Math.max(max, ttl.max), 0)
   const start = Date.parse(startsAt)
   const isPlanned = start > now
   const leftMs = isPlanned ? 0 : start + cachedMs - now
-  const missing = status.unconfirmed.find((change) => change.id === id)?.missing
+  const gap = status.unconfirmed.find((change) => change.id === id)
+  const title = `${action === 'drain' ? (isPlanned ? 'Cancel the drain of' : 'Undrain') : 'Clear the override of'} ${name}`
+  const end = (): void => {
+    api
+      .call('DELETE /api/v1/overrides/{target}', { target: id })
+      .then(focusResult, (error: Error) => show(<FailedEnd {...{ title, error }} onClose={() => show(undefined)} />))
+  }
   return (
     <>
       <p>
@@ -56,7 +60,11 @@ function Override({ status, override }: { status: StatusBody; override: Override
         {isPlanned && ` from ${formatClock(start, now)}`}
         {expiresAt !== null && ` until ${formatClock(expiresAt, now)}`}: {reason}
       </p>
-      {missing && <small class="harm">Not yet at {formatList(missing)}.</small>}
+      {gap && (
+        <small class="harm">
+          {gap.isUnknown ? 'Not confirmed by' : 'Not yet at'} {formatList(gap.missing)}.
+        </small>
+      )}
       {status.outsideServers && (
         <small>
           This may not reach {formatList(status.outsideServers)}:{' '}
@@ -65,7 +73,7 @@ function Override({ status, override }: { status: StatusBody; override: Override
             : 'secondaries get no overrides.'}
         </small>
       )}
-      {!missing && leftMs > 0 && action !== 'up' && (
+      {!gap && leftMs > 0 && action !== 'up' && (
         <>
           <small>Traffic is draining: cached answers expire within {formatRoughDuration(leftMs)}.</small>
           <progress max={cachedMs} value={cachedMs - leftMs} aria-label="Cached answers that have expired" />
@@ -73,14 +81,24 @@ function Override({ status, override }: { status: StatusBody; override: Override
       )}
       {mayEnd(override) && (
         <button type="button" class="link" onClick={() => operate(end)}>
-          {action === 'drain' ? (isPlanned ? 'Cancel the drain of' : 'Undrain') : 'Clear the override of'} {name}
+          {title}
         </button>
       )}
-      {error !== undefined && (
-        <small class="harm" role="alert">
-          {isUnknownOutcome(error) ? 'The outcome is unknown' : 'Still active'}: {error.message}.
-        </small>
-      )}
     </>
+  )
+}
+
+function FailedEnd({ title, error, onClose }: { title: string; error: Error; onClose: () => void }): JSX.Element {
+  return (
+    <Dialog title={title} onClose={onClose}>
+      <p class="harm" role="alert">
+        {isUnknownOutcome(error) ? 'The outcome is unknown' : 'Still active'}: {error.message}.
+      </p>
+      <div class="actions">
+        <button type="button" onClick={onClose}>
+          Close
+        </button>
+      </div>
+    </Dialog>
   )
 }

@@ -14,6 +14,15 @@ test.each([
 })
 
 test.each([
+  [{}, TARGETS],
+  [{ sites: ['fra'] }, ['site:fra', 'web/fra', 'cart/fra']],
+  [{ services: ['w*'] }, ['web', 'web/fra', 'web/iad/192.0.2.2']],
+])('a user with the limits %j may end the overrides of %j', (limits, offered) => {
+  const { mayEnd } = findRights({ services }, limits)
+  expect(TARGETS.filter((target) => mayEnd({ target, action: 'drain', author: 'ann' }))).toEqual(offered)
+})
+
+test.each([
   ['pool', 'cart/fra'],
   ['endpoint', 'cart/fra/192.0.2.1'],
 ])('a team may end the hold of its own %s', (kind, target) => {

@@ -28,11 +28,16 @@ export function findRights({ services }: Pick<StatusBody, 'services'>, session: 
     const { service = '*', site } = parseOverrideTarget(target)
     return (own?.has(service) ?? true) && fitsLimit(named, service) && (site === undefined || fitsLimit(sites, site))
   }
+  const isWithinLimits = (target: string): boolean => {
+    const { service, site } = parseOverrideTarget(target)
+    return fitsLimit(named, service) && fitsLimit(sites, site)
+  }
   return {
     teams,
     mayDrainAt: (site) => fitsLimit(sites, site),
     mayDrainAll: fitsLimit(named),
     mayOverride,
-    mayEnd: (override) => (isHold(override) ? mayOverride(override.target) : isOwn(override.team)),
+    mayEnd: (override) =>
+      isWithinLimits(override.target) && (isHold(override) ? mayOverride(override.target) : isOwn(override.team)),
   }
 }

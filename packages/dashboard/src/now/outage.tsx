@@ -2,6 +2,7 @@ import type { IncidentBody, StatusBody } from '@windrose/api'
 import { formatHourMinute, isSiteLostIn, strandedBy, titlesOf, worstIncidentsFirst } from '@windrose/messages'
 import type { JSX } from 'preact'
 import { scaleTime } from '../common/time-scale.ts'
+import { suggestEnd } from '../drain/chosen-drain.ts'
 import { OverrideButton } from '../drain/override-dialog.tsx'
 import { useRights } from '../drain/rights.ts'
 import { listHarms } from '../incident/harms.ts'
@@ -60,7 +61,7 @@ function Remedies({ incidents, status }: IncidentsProps): JSX.Element | null {
           target={target}
           action="drain"
           title={title}
-          isLasting
+          end={suggestEnd(undefined, true)}
           isLink={i > 0 || harmed !== undefined}
         />
       ))}

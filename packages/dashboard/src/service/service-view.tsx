@@ -6,6 +6,7 @@ import { ServiceAvailability } from '../availability/service-availability.tsx'
 import { changeMarkOf, useResponse } from '../client/use-response.ts'
 import { worstFirst } from '../common/first-rows.tsx'
 import { MainMessage } from '../common/main-message.tsx'
+import { suggestEnd } from '../drain/chosen-drain.ts'
 import { OverrideButton } from '../drain/override-dialog.tsx'
 import { OverrideList } from '../drain/override-list.tsx'
 import { type Rights, useRights } from '../drain/rights.ts'
@@ -165,10 +166,17 @@ function EndpointRow({ endpoint, vantages, colour, mayOverride }: EndpointRowPro
               action="drain"
               label="Drain"
               title={`Drain ${id}`}
-              isLasting={verdict === 'down'}
+              end={suggestEnd(undefined, verdict === 'down')}
             />
             {verdict !== 'up' && (
-              <OverrideButton isLink target={id} action="up" label="Force up" title={`Force up ${id}`} />
+              <OverrideButton
+                isLink
+                target={id}
+                action="up"
+                end={suggestEnd(undefined, false)}
+                label="Force up"
+                title={`Force up ${id}`}
+              />
             )}
           </div>
         )}
