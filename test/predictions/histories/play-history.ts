@@ -181,11 +181,11 @@ class History {
    * Asks the server for a service from `count` networks of each prefix of the database. Each answer has the `country` and the `network`
    * of its client, its `sites` (none if it has no address), and its `ttl` in seconds. The queries count as no traffic.
    */
-  ask(service, family = 'ipv4', count = 1) {
+  ask(service, family = 'ipv4', count = 1, clients = CLIENTS) {
     const { dns } = this.fleet.server
     const qtype = family === 'ipv4' ? Rtype.A : Rtype.AAAA
     const query = composeMessage(queryMessage({ qname: readName(`${service}.${ZONE}.`), qtype }))
-    return CLIENTS.flatMap(({ prefix, country }) =>
+    return clients.flatMap(({ prefix, country }) =>
       Array.from({ length: count }, (_, i) => {
         const network = prefix.includes(':')
           ? neighbourOf(`${addressOf(prefix)}/56`, i)
