@@ -38,7 +38,7 @@ beforeAll(async () => {
   const identity = authority.issue('IP:127.0.0.1,IP:127.0.14.53')
   const port = await freePort('0.0.0.0')
   remote = `https://127.0.14.53:${port}`
-  let control = `cert_file: ${identity.certFile}, key_file: ${identity.keyFile}, tokens: tokens.yaml`
+  let control = `cert_file: ${identity.certFile}, key_file: ${identity.keyFile}, tokens: tokens.yaml, url: "${remote}"`
   control += `, proxy: { addresses: [${PROXY_ADDRESS}], header: X-Remote-User, role: operate }`
   clockFile = join(authority.directory, 'clock.cjs')
   writeFileSync(clockFile, '')
@@ -108,9 +108,11 @@ test('a user signs in over TLS at another address, and drains a site under their
   expect(await page.getByRole('dialog').count()).toBe(0)
 })
 
-test('the log names each address of the dashboard in a form that a browser opens', () => {
+test('the log names control.url first, and each address of the dashboard in a form that a browser opens', () => {
   const { port } = new URL(remote)
-  expect(server.running.output).toContain(`dashboard at ${server.api}, https://localhost:${port}; sign in with`)
+  expect(server.running.output).toContain(
+    `dashboard at ${remote}, ${server.api}, https://localhost:${port}; sign in with`,
+  )
 })
 
 test('a sign-in over TLS and through a proxy serves ten tabs, and a sign-out in one ends it in all', async () => {

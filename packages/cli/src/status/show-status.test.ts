@@ -129,6 +129,10 @@ test('status says how many moves and services it leaves out', () => {
   ])
 })
 
+test('status counts the expiring networks that it does not list', () => {
+  expect(formatStatus({ ...HEALTHY, geo: { ...HEALTHY.geo, networksLeftOut: 3 } })).toContain('network  and 3 more')
+})
+
 test('status begins with a lost site, and lists its consequences under it', () => {
   const problem = (kind, message) => ({ level: 'warn', kind, subject: '', message, since: NOW }) as const
   const times = { downAt: NOW, upAt: null }
