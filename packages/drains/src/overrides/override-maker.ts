@@ -39,6 +39,10 @@ export interface OverrideDraft {
 type AskedOverride = Pick<Request, 'target' | 'action'> & Partial<Request>
 type Request = ParsedInput<'POST /api/v1/overrides'>
 
+/** The longest time that a preview may take by itself, and in the response to an override, for which commands wait 10 s. */
+const PREVIEW_MS = 60_000
+const RESPONSE_MS = 5000
+
 /** Turns requests into overrides. */
 export class OverrideMaker {
   readonly #server: Server
@@ -79,9 +83,9 @@ export class OverrideMaker {
   }
 
   /** The preview for anybody who may read. Rejects with an ApiError. */
-  async preview(asked: AskedOverride, caller: Caller | undefined): Promise<PreviewBody> {
+  async preview(asked: AskedOverride, caller: Caller | undefined, signal: AbortSignal): Promise<PreviewBody> {
     const { override, effect, notes } = this.#read(asked, caller)
-    const outlook = await previewOverride(this.#server, override, this.#queriesOf)
+    const outlook = await previewOverride(this.#server, override, this.#queriesOf, PREVIEW_MS, signal)
     return { ...effect, ...outlook, warnings: [...notes, ...outlook.warnings] }
   }
 
@@ -118,7 +122,7 @@ export class OverrideMaker {
     const replaced = findReplaced(override, this.#server.fleet.overrides.inForce)
     const opposed = warnOfPlatform(this.#server, override, effect)
     const [{ stranded, detours, warnings }, broken] = await Promise.all([
-      previewOverride(this.#server, override, this.#queriesOf).catch(
+      previewOverride(this.#server, override, this.#queriesOf, RESPONSE_MS, signal).catch(
         (error: Error): Outlook => ({ stranded: [], detours: [], warnings: [`no preview: ${error.message}`] }),
       ),
       // A deploy gives up redundancy on purpose, and dozens of pipelines would queue for the proof.

@@ -23,7 +23,7 @@ export function startOverrides(server: Server, reach: OverrideReach, queriesOf: 
     }
   })
 
-  routes.add('GET /api/v1/overrides/preview', (asked, { caller }) => maker.preview(asked, caller))
+  routes.add('GET /api/v1/overrides/preview', (asked, { caller, signal }) => maker.preview(asked, caller, signal))
 
   routes.add('POST /api/v1/overrides', async (asked, { caller, signal, reply }) => {
     const draft = maker.draft(asked, caller)

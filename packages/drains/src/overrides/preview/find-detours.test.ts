@@ -126,8 +126,11 @@ test('a drain is made although its preview fails', async () => {
 })
 
 test('a drain is in force before its preview is computed, and a preview that takes too long is given up', async () => {
-  skipMs = 6000
-  expect((await preview('fra')).json()).toMatchObject({ status: 422, detail: expect.stringContaining('more than 5 s') })
+  skipMs = 61_000
+  expect((await preview('fra')).json()).toMatchObject({
+    status: 422,
+    detail: expect.stringContaining('more than 60 s'),
+  })
   expect((await drain('fra')).warnings).toEqual([expect.stringMatching(/^no preview: .* more than 5 s/)])
   skipMs = 0
   const seen = []

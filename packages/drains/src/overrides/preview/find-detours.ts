@@ -6,7 +6,7 @@ import {
   type ClientClass,
   type Decision,
   decide,
-  type EndpointHealth,
+  type Endpoint,
   type Family,
   type HealthTable,
   healthOf,
@@ -71,64 +71,57 @@ function weigh(shares: readonly number[], queries: Float64Array | undefined): nu
 /** What gets worse for one class. Partial drains divide it into cohorts, so each range of buckets is compared by itself. */
 function compareDecisions(comparison: Comparison, service: Service, family: Family, client: ClientClass): Fate[] {
   const { target, percent, before, after } = comparison
-  const { shares } = target.index.table
-  const was = decide(service, family, client, before, shares)
-  const is = decide(service, family, client, after, shares)
-  const cohorts = [...(was.cohorts ?? []), ...(is.cohorts ?? [])]
-  const ends = [...new Set([bucketsOfPercent(percent), BUCKETS, ...cohorts.map(({ end }) => end)])].sort(
-    (a, b) => a - b,
-  )
-  return ends.flatMap((end, i) => {
-    const bucket = ends[i - 1] ?? 0
-    const fates = listFates(comparison, is, after, client, bucket)
-    const earlier = fates.length === 0 ? [] : listFates({ ...comparison, percent: 0 }, was, before, client, bucket)
-    return fates.flatMap(({ kind, site, share }) => {
+  const is = decide(service, family, client, after, target.index.table.shares)
+  // Every drain takes the first bucket, so most classes need no second decision.
+  if (listFates(comparison, is, after, client, 0).length === 0) return []
+  const was = decide(service, family, client, before, target.index.table.shares)
+  const starts = [was, is].flatMap(({ cohorts = [] }) => cohorts.map(({ start }) => start))
+  const edges = [...new Set([0, bucketsOfPercent(percent), BUCKETS, ...starts])].sort((a, b) => a - b)
+  return edges.slice(0, -1).flatMap((bucket, i) => {
+    const at = (whole: Decision): Decision => whole.cohorts?.find(({ end }) => bucket < end)?.decision ?? whole
+    const earlier = listFates({ target, percent: 0 }, at(was), before, client, bucket)
+    const fates = Map.groupBy(
+      listFates(comparison, at(is), after, client, bucket),
+      ({ kind, site }) => `${kind} ${site}`,
+    )
+    return [...fates.values()].flatMap((alike) => {
+      const { kind, site } = alike[0]!
       // An endpoint without a result is a loss only after a healthy one. Many fleets have no vantage with IPv6.
-      const alike = earlier.filter((fate) => kind === 'unknown' || (fate.kind === kind && fate.site === site))
-      const added = kind === 'stays' ? share : share - sumShares(alike)
-      return added > ROUNDING ? { kind, site, share: (added * (end - bucket)) / BUCKETS } : []
+      const old = earlier.filter((fate) => kind === 'unknown' || (fate.kind === kind && fate.site === site))
+      const added = sumShares(alike) - sumShares(old)
+      return added > ROUNDING ? { kind, site, share: (added * (edges[i + 1]! - bucket)) / BUCKETS } : []
     })
   })
 }
 
 const ROUNDING = 1e-6
 
-/** The bad answers of a decision for the clients of one bucket, by kind and site. */
+/** The bad addresses that a decision gives the clients of one bucket. */
 function listFates(
-  { target: { index, rows }, percent }: Comparison,
-  decision: Decision,
+  { target: { index, rows }, percent }: Pick<Comparison, 'target' | 'percent'>,
+  { variants }: Decision,
   health: HealthTable,
   { view }: ClientClass,
   bucket: number,
 ): Fate[] {
-  const { endpoints, sites } = index.configuration
-  const { variants } = decision.cohorts?.find(({ end }) => bucket < end)?.decision ?? decision
-  const kindOf = (row: number): Fate['kind'] | undefined => {
+  const { endpoints: configured, sites } = index.configuration
+  const kindOf = ({ index: row }: Endpoint): Fate['kind'] | undefined => {
     const cell = healthOf(health, row, view)
-    if (isDead(cell)) return 'down'
+    if (presentResult(cell) === Verdict.down || isNeverUp(cell)) return 'down'
     if (rows.has(row) && bucket < bucketsOfPercent(percent)) return 'stays'
     if (bucket < bucketsOfPercent(cell.drain?.percent ?? 0)) return 'drained'
     return cell.state === 'unknown' ? 'unknown' : undefined
   }
-  const fates = (variants.length > 0 ? variants : [{ endpoints: [], share: 1 }]).flatMap((variant): Fate[] => {
-    if (variant.endpoints.length === 0) return [{ kind: 'no_address', site: undefined, share: variant.share }]
-    const kinds = variant.endpoints.map((endpoint) => kindOf(endpoint.index))
+  return (variants.length > 0 ? variants : [{ endpoints: [], share: 1 }]).flatMap(({ endpoints, share }): Fate[] => {
+    if (endpoints.length === 0) return [{ kind: 'no_address', site: undefined, share }]
+    const kinds = endpoints.map(kindOf)
     // A client that has a working address too tries that one next.
     const isRescued = kinds.some((kind) => kind !== 'down')
     return kinds.flatMap((kind, i) => {
       if (kind === undefined || (kind === 'down' && isRescued)) return []
-      const site = sites[endpoints[variant.endpoints[i]!.index]!.site]?.name
-      return { kind, site, share: variant.share / kinds.length }
+      return { kind, site: sites[configured[endpoints[i]!.index]!.site]?.name, share: share / kinds.length }
     })
   })
-  return Map.groupBy(fates, ({ kind, site }) => `${kind} ${site}`)
-    .values()
-    .map((alike) => ({ ...alike[0]!, share: sumShares(alike) }))
-    .toArray()
-}
-
-function isDead(cell: EndpointHealth): boolean {
-  return presentResult(cell) === Verdict.down || isNeverUp(cell)
 }
 
 function sumShares(fates: readonly Fate[]): number {

@@ -20,18 +20,18 @@ export type QueriesOf = (service: string) => Float64Array | undefined
 
 /** The most periods of a preview. Each period costs as much as a preview without any. */
 const PERIODS_MAX = 20
-/** The longest time that a preview may take. Commands wait twice as long for a response. */
-const PREVIEW_MS = 5000
 
 /**
  * Compares the answers with and without an override, in each period of its time. The checks are assumed to stay as they are.
  * The state is read before this returns, and compared in slices, so the caller can make the override meanwhile. Rejects with an
- * ApiError if that takes too long.
+ * ApiError if that takes longer than `limitMs`.
  */
 export async function previewOverride(
   { fleet, host: { clock } }: Server,
   own: Override,
   queriesOf: QueriesOf,
+  limitMs: number,
+  signal: AbortSignal,
 ): Promise<Outlook> {
   const { action, createdAt: nowMs } = own
   if (action === 'up') return { stranded: [], detours: [], warnings: [] }
@@ -50,8 +50,8 @@ export async function previewOverride(
   const periods = all.slice(0, PERIODS_MAX).sort((a, b) => a.fromMs - b.fromMs)
   const losses = periods.map((period) => (period.isRelief ? undefined : predictLoss(fleet, own, target, period)))
 
-  const slice = new TimeSlice(clock)
-  const endsAt = clock.monotonicMs() + PREVIEW_MS
+  const slice = new TimeSlice(clock, signal)
+  const endsAt = clock.monotonicMs() + limitMs
   await slice.next()
   const detours = new Map<string, DetourBody>()
   const stranded = new Set<string>()
@@ -63,7 +63,8 @@ export async function previewOverride(
     const found: DetourBody[] = []
     for (const service of target.services) {
       if (slice.isOver) await slice.next()
-      if (clock.monotonicMs() > endsAt) throw new ApiError(422, TOO_SLOW)
+      if (clock.monotonicMs() > endsAt)
+        throw new ApiError(422, `it takes more than ${limitMs / 1000} s; preview one service, or a shorter time`)
       found.push(...findDetours({ target, percent: percentOf(own), before, after }, service, queriesOf(service.name)))
     }
     const news = found.filter((detour) => !detours.has(keyOf(detour)))
@@ -91,8 +92,6 @@ export async function previewOverride(
     ...(replaced.length > 0 && { replaced: replaced.map(toOverrideBody) }),
   }
 }
-
-const TOO_SLOW = `the preview takes more than ${PREVIEW_MS / 1000} s: preview one service, or a shorter time`
 
 function keyOf({ service, family, kind }: DetourBody): string {
   return `${service} ${family} ${kind}`
