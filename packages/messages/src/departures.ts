@@ -14,16 +14,11 @@ export function departuresOf({ services }: Pick<IncidentBody, 'services'>): read
   const left = services.flatMap(({ service, leftAt, keptAt }) =>
     leftAt == null || keptAt ? [] : { service, at: leftAt },
   )
-  const groups: { at: string; services: string[] }[] = []
-  let since = -Infinity
-  for (const { service, at } of left.sort((a, b) => a.at.localeCompare(b.at))) {
-    if (Date.parse(at) - since > TOGETHER_MS) {
-      since = Date.parse(at)
-      groups.push({ at, services: [] })
-    }
-    const group = groups.at(-1)!
-    group.at = at
-    group.services.push(service)
+  const groups: (typeof left)[] = []
+  for (const next of left.sort((a, b) => a.at.localeCompare(b.at))) {
+    const group = groups.at(-1)
+    if (group !== undefined && Date.parse(next.at) - Date.parse(group[0]!.at) <= TOGETHER_MS) group.push(next)
+    else groups.push([next])
   }
-  return groups
+  return groups.map((group) => ({ at: group.at(-1)!.at, services: group.map(({ service }) => service) }))
 }

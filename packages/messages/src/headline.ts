@@ -258,14 +258,12 @@ function describeOutage(status: Summary): Record<'what' | 'began' | 'moves', str
   const flaps = works ? [`${titleOf(worst.site)} passes its checks now, but has failed repeatedly. `] : []
   // An incident also begins when clients leave a pool that only flaps. Then nothing went down at that time.
   const hasFailed = !works || worst.services.some(({ leftAt }) => leftAt !== undefined)
+  const move = largestMove(worst)
+  const targets = move?.moved.flatMap(({ to }) => (to === null ? [] : titleOf(to))) ?? []
   return {
     what: describeSites(incidents, status),
     began: [...lost, ...(hasFailed ? stages : []), ...flaps].join(''),
-    moves: describeMoves(
-      worst,
-      titleOf,
-      status.services.map(({ name }) => name),
-    ),
+    moves: targets.length === 0 ? '' : `DNS now sends its ${move!.service} traffic to ${formatList(targets)}. `,
   }
 }
 
@@ -293,14 +291,6 @@ function describeSites(incidents: readonly IncidentBody[], status: Summary): str
 
 /** More would not be read as a heading. */
 const CLAUSES = 3
-
-/** Describes the first service in the configuration that lost clients, which is usually the main one. */
-function describeMoves(incident: IncidentBody, titleOf: (site: string) => string, order: readonly string[]): string {
-  const losers = ongoingServices(incident).filter(({ moved }) => moved !== null && moved.length > 0)
-  const { service, moved } = losers.sort((a, b) => order.indexOf(a.service) - order.indexOf(b.service))[0] ?? {}
-  const targets = moved?.flatMap(({ to }) => (to === null ? [] : titleOf(to))) ?? []
-  return targets.length === 0 ? '' : `DNS now sends its ${service} traffic to ${formatList(targets)}. `
-}
 
 function describeDrain(
   { target, author, reason, expiresAt, share }: OverrideBody,

@@ -17,16 +17,11 @@ export function formatIncident(incident: IncidentBody, titleOf: (site: string) =
   const moves = ongoingServices(incident).flatMap((hurt) => {
     const move = moveOf(hurt)
     if (move === undefined) return []
-    const answered = move.moved.filter(({ to }) => to !== null)
-    const refused = move.moved.filter(({ to }) => to === null)
-    const part = (some: typeof answered): string =>
+    const { answered, refused } = Object.groupBy(move.moved, ({ to }) => (to === null ? 'refused' : 'answered'))
+    const part = (some: typeof move.moved): string =>
       `${formatWholePercent(movedShare(some))} of the ${WEIGHT_WORDS[move.by]} of ${hurt.service}`
-    return [
-      ...(answered.length === 0
-        ? []
-        : [`${part(answered)} go to ${answered.map(({ to }) => titleOf(to!)).join(', ')}`]),
-      ...(refused.length === 0 ? [] : [`${part(refused)} get no answer`]),
-    ]
+    const sent = answered && `${part(answered)} go to ${answered.map(({ to }) => titleOf(to!)).join(', ')}`
+    return [sent, refused && `${part(refused)} get no answer`].filter((text) => text !== undefined)
   })
   return `site ${site} ${formatExtent(presentExtent(incident), 'is', listNames)}: ${[reason, ...moves.slice(0, MOVES)].join('; ')}`
 }

@@ -15,29 +15,32 @@ export interface OutageEffect extends DurationBounds {
 
 /**
  * The effect of an outage: new connections could fail while answers or caches had the site, and while the service had no healthy address.
- * Undefined if no client had the site, or if a time without a healthy address is the same figure.
+ * Undefined if no client had the site, or if a time without a healthy address cannot be told apart from this one.
  */
 export function effectOf({ service, unserved }: Service, outage: Outage, now: string): OutageEffect | undefined {
   const { left, keptAt, cachesExpireAt, gaps = [] } = outage
   const expiry = read(cachesExpireAt, left === null && keptAt !== undefined ? Infinity : -Infinity)
   const cached = [undefined, ...gaps].map((gap, i): Span => [read(gap?.to, -Infinity), read(gaps[i]?.from, expiry)])
   const stranded = unserved.filter(({ clients }) => clients === service)
-  const spanOf = ({ began, ended }: Pick<Outage, 'began' | 'ended'>, isOuter: boolean, end = now): Span =>
-    isOuter
-      ? [read(began.earliest, -Infinity), read(ended ? ended.latest : end, Infinity)]
-      : [read(began.latest, Infinity), read(ended ? ended.earliest : end, -Infinity)]
   // While an outage lasts, it is known for how long caches will have the site.
-  const end = expiry > Date.parse(now) ? (cachesExpireAt ?? now) : now
-  const lasted = (isOuter: boolean, more: readonly Span[]): number =>
-    coveredMs(spanOf(outage, isOuter, end), [...more, ...stranded.map((period) => spanOf(period, isOuter))])
-  const [least, most] = [lasted(false, cached), lasted(true, cached)]
-  const isFailover = left !== null && lasted(true, []) === 0
-  const isTold = unserved.some(({ began, ended }) => least - timeBetween(began, ended ?? now).least < SAME_MS)
-  return most === 0 || (isTold && !isFailover) ? undefined : { service, isFailover, least, most }
+  const end = cachesExpireAt !== null && cachesExpireAt > now ? cachesExpireAt : now
+  const lasted = (spanOf: typeof outerSpan, more: readonly Span[]): number =>
+    coveredMs(spanOf(outage, end), [...more, ...stranded.map((period) => spanOf(period, now))])
+  const [least, most] = [lasted(innerSpan, cached), lasted(outerSpan, cached)]
+  const isFailover = left !== null && lasted(outerSpan, []) === 0
+  const middle = (least + most) / 2
+  const told = isFailover ? [] : unserved.map(({ began, ended }) => timeBetween(began, ended ?? now))
+  const isTold = told.some((bounds) => bounds.least <= middle && middle <= bounds.most)
+  return most === 0 || isTold ? undefined : { service, isFailover, least, most }
 }
 
-/** Sites that fail together fail their probes within this time. */
-const SAME_MS = 3000
+function outerSpan({ began, ended }: Pick<Outage, 'began' | 'ended'>, now: string): Span {
+  return [read(began.earliest, -Infinity), read(ended ? ended.latest : now, Infinity)]
+}
+
+function innerSpan({ began, ended }: Pick<Outage, 'began' | 'ended'>, now: string): Span {
+  return [read(began.latest, Infinity), read(ended ? ended.earliest : now, -Infinity)]
+}
 
 function read(time: string | null | undefined, unknown: number): number {
   return time == null ? unknown : Date.parse(time)

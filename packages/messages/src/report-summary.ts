@@ -17,10 +17,7 @@ export interface ReportSummary {
 export function reportSummary(report: IncidentReportBody): ReportSummary {
   const { title, services, downAt, upAt, reason } = report
   const ends = services.flatMap(({ outages }) => outages.map(({ ended }) => ended))
-  const works = ends.length > 0 && ends.every((ended) => ended?.latest)
-  const stopped = works
-    ? 'The site passes its checks again, but the incident is still open.'
-    : 'It is not known when the site recovered.'
+  const stopped = ends.length > 0 && ends.every((ended) => ended?.latest) ? WORKS : UNKNOWN_END
   const open = ends.includes(null) ? 'The incident is ongoing.' : stopped
   const end = upAt === null ? open : `The incident ended at ${formatClock(upAt, Date.parse(downAt))}.`
   return {
@@ -36,6 +33,8 @@ export function formatRoughCount(count: number): string {
 }
 
 const NAMED = 3
+const WORKS = 'The site passes its checks again, but the incident is still open.'
+const UNKNOWN_END = 'It is not known when the site recovered.'
 
 function nameServices(services: readonly { readonly service: string }[]): string {
   const names = [...new Set(services.map(({ service }) => service))]
@@ -69,23 +68,18 @@ function unserved({ services, now }: IncidentReportBody): readonly string[] {
 }
 
 function failed({ services, now }: IncidentReportBody): readonly string[] {
-  const effects = services.flatMap((service) =>
-    service.outages.flatMap((outage) => effectOf(service, outage, now) ?? []),
-  )
   // Where the site was only a standby, no answer named it and no client moved.
-  const idle = new Set(
-    services.flatMap(({ service, answers, moved }) => (answers === 0 && moved?.moved.length === 0 ? service : [])),
-  )
-  const stuck = effects.filter(({ isFailover }) => !isFailover)
-  const moved = effects.filter(({ isFailover, service }) => isFailover && !idle.has(service))
+  const used = services.filter((row) => row.answers !== 0 || row.moved?.moved.length !== 0 || row.unserved.length > 0)
+  const effects = used.flatMap((row) => row.outages.flatMap((outage) => effectOf(row, outage, now) ?? []))
+  const { moved, stuck } = Object.groupBy(effects, ({ isFailover }) => (isFailover ? 'moved' : 'stuck'))
   const again = services.filter(({ outages }) => outages.length > 1)
   return [
-    stuck.length > 0 &&
+    stuck &&
       `DNS ran out of healthy sites for ${nameServices(stuck)}. In all, new connections could fail for ${formatEffects(stuck)}.`,
-    moved.length > 0 &&
+    moved &&
       `DNS failed over for ${nameServices(moved)}. New connections of rerouted clients could fail for ${formatEffects(moved)}.`,
     again.length > 0 && `The site failed more than once for ${nameServices(again)}.`,
-  ].filter((line) => line !== false)
+  ].filter((line) => typeof line === 'string')
 }
 
 function formatEffects(effects: readonly OutageEffect[]): string {

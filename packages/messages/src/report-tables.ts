@@ -67,26 +67,23 @@ function unservedTable({ services, now }: IncidentReportBody, day: number): read
 
 /** The table of services has the destinations that never changed. */
 function destinationsTable({ services }: IncidentReportBody, day: number): readonly ReportTable[] {
-  const rows = services.flatMap(({ service, destinations = [] }) =>
-    destinations.length < 2
-      ? []
-      : destinations.map((period) => [
-          service,
-          formatClock(period.from, day),
-          period.to === null ? 'now' : formatClock(period.to, day),
-          movedWords(period),
-        ]),
+  const changing = services.filter(({ destinations = [] }) => destinations.length > 1)
+  const rows = changing.flatMap(({ service, destinations }) =>
+    destinations!.map(({ from, to, ...move }) => [
+      service,
+      formatClock(from, day),
+      to === null ? 'now' : formatClock(to, day),
+      movedWords(move),
+    ]),
   )
-  const hasGap = services.some(({ destinations: all = [] }) =>
-    all.some(({ from }, i) => i > 0 && from !== all[i - 1]!.to),
-  )
-  const notes = hasGap
-    ? ['Between these periods the site was up, no server was watching, or a short period is left out.']
-    : []
+  const hasGap = changing.some(({ destinations: all }) => all!.slice(1).some(({ from }, i) => from !== all![i]!.to))
+  const notes = hasGap ? [BETWEEN_PERIODS] : []
   return rows.length === 0
     ? []
     : [{ title: 'Where clients went', headings: ['Service', 'From', 'To', 'Clients went to'], rows, notes }]
 }
+
+const BETWEEN_PERIODS = 'Between these periods the site was up, no server was watching, or a short period is left out.'
 
 function lostTable({ services, estimatedBy }: IncidentReportBody): readonly ReportTable[] {
   if (estimatedBy === undefined || services.every(({ lostSeconds }) => lostSeconds === null)) return []

@@ -45,9 +45,7 @@ const site = () =>
     standby: count
       .nullable()
       .exactOptional()
-      .describe(
-        'present if no client gets the site now: 1 if it is next, 2 if it follows then, and so on; null if no client would get it',
-      ),
+      .describe('present if no client gets the site: its place among the fallbacks, from 1; null if it is none'),
     isAvoided: z.literal(true).exactOptional().describe('present if the pool is unreliable, and clients get others'),
   })
 const sites = () => z.array(site()).describe('the sites where the service has endpoints')

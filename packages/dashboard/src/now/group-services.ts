@@ -70,9 +70,8 @@ function situationOf(
   noted: string | undefined,
 ): ServiceState {
   const { serving, fallbacks, flapping } = rolesOf(sites)
-  const missing = sites
-    .flatMap((pool) => (countAlive(pool) > 0 && !pool.isAvoided && !flapping.includes(pool.site) ? [] : pool.site))
-    .filter((site) => !serving.includes(site))
+  const out = sites.filter((pool) => countAlive(pool) === 0 || pool.isAvoided || flapping.includes(pool.site))
+  const missing = out.flatMap(({ site }) => (serving.includes(site) ? [] : site))
   const own = harms.filter(({ service }) => service === name)
   const unserved = own.flatMap(({ kind, subject }) => (kind === 'service_unhealthy' ? subject : []))
   let harm = ''

@@ -1,10 +1,15 @@
 import { incidentAt, second } from '../../../messages/src/testing/incident.ts'
 import { userImpact } from './user-impact.ts'
 
+const rerouted = { service: 'web', periods: [{ from: second(14), to: null, moved: [{ to: 'iad', share: 0.25 }] }] }
 const rows = (now: number, incident = {}, status = {}): readonly string[] =>
-  userImpact(incidentAt('fra', incident), { sites: [], problems: [], servers: [], now: second(now), ...status }).map(
-    ({ name, verdict, detail }) => `${name}: ${verdict} ${detail}`.trim(),
-  )
+  userImpact(incidentAt('fra', { rerouted, ...incident }), {
+    sites: [],
+    problems: [],
+    servers: [],
+    now: second(now),
+    ...status,
+  }).map(({ name, verdict, detail }) => `${name}: ${verdict} ${detail}`.trim())
 
 test('an incident is described by its effect on users, then by the reaction of DNS', () => {
   expect(rows(30)).toEqual([
@@ -22,7 +27,15 @@ test('an incident is described by its effect on users, then by the reaction of D
 
 test('errors go on after caches have expired while a service of the site has no healthy endpoint', () => {
   const problems = [{ kind: 'service_unhealthy', subject: 'web' }]
-  expect(rows(64, {}, { problems })[0]).toBe('Errors: Ongoing for 60 s. Users of web')
+  const services = [
+    { service: 'web', moved: null, leftAt: null, keptAt: second(14) },
+    { service: 'api', moved: null, leftAt: second(14) },
+  ]
+  const shown = rows(64, { services, errors: [{ from: second(4), to: null }] }, { problems })
+  expect([shown[0], shown.at(-1)]).toEqual([
+    'Errors: Ongoing for 60 s. Users of web',
+    'DNS: Last change at 11:12:14, still in the answers of web',
+  ])
 })
 
 test('errors go on while a server still answers with the site, unless that server is lost too', () => {

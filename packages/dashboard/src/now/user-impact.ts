@@ -38,9 +38,6 @@ export function userImpact(
 ): readonly UserImpact[] {
   const { sites, servers } = status
   const now = Date.parse(status.now)
-  const [failed, down, expire] = [incident.firstFailureAt, incident.downAt, incident.cachesExpireAt].map(
-    Date.parse,
-  ) as [number, number, number]
   const move = largestMove(incident)
   const part =
     move === undefined ? 'Some clients' : `${formatPercent(move.share)} of ${WEIGHT_WORDS[move.by]} of ${move.service}`
@@ -49,9 +46,9 @@ export function userImpact(
   const ongoing = (from: number): string => `Ongoing for ${formatRoughDuration(now - from)}.`
   const full = [...new Set(incident.full.map(({ site }) => site))].map((site): UserImpact => {
     const periods = incident.full.filter((full) => full.site === site)
-    const bars = periods.map(({ since, until }) => {
-      return { from: Date.parse(since), to: until === null ? now : Date.parse(until), kind: 'mild' as const }
-    })
+    const bars = periods.map(
+      ({ since, until }): Bar => ({ from: Date.parse(since), to: Date.parse(until ?? status.now), kind: 'mild' }),
+    )
     const present = periods.findIndex(({ until }) => until === null)
     const totalMs = bars.reduce((sum, { from, to }) => sum + to - from, 0)
     const load = sites.find(({ name }) => name === site)?.load
@@ -63,27 +60,23 @@ export function userImpact(
     }
   })
   // A server that was lost with the site gives no answers, so nobody waits for it.
-  const alive = incident.servers.filter(
-    ({ server }) => !servers.some(({ vantage, name, state }) => state === 'silent' && server === `${vantage}/${name}`),
-  )
+  const silent = servers.flatMap(({ vantage, name, state }) => (state === 'silent' ? `${vantage}/${name}` : []))
+  const alive = incident.servers.filter(({ server }) => !silent.includes(server))
   const waiting = alive.filter(({ answersChangedAt }) => answersChangedAt === null).length
   const stranded = strandedBy([incident], status).map(({ subject }) => subject)
   const errors = errorsOf(incident).map(({ from, to }): Bar => ({ from, to: Math.min(to, now), kind: 'bad' }))
   const latest = errors.at(-1)
-  // A server that has not reacted still answers with the site, and a stored record may lack the times without an address.
-  const isProlonged =
-    (waiting > 0 && outagesOf(incident).at(-1)?.to === Infinity) ||
-    (stranded.length > 0 && incident.errors === undefined)
+  // A server that has not reacted still answers with the site.
+  const isProlonged = waiting > 0 && outagesOf(incident).at(-1)?.to === Infinity
   const isOngoing = latest !== undefined && (latest.to === now || isProlonged)
   const ended = latest === undefined ? 'None:' : `Ended for new connections by ${formatClock(latest.to, now)}.`
   const last = departuresOf(incident).at(-1)
-  const left = last === undefined ? down : Date.parse(last.at)
+  const left = Date.parse(last?.at ?? incident.downAt)
   const hasStayed = incident.services.every(({ leftAt }) => leftAt === null)
   const unserved = incident.services.flatMap((service) => service.unserved ?? [])
   const felt = latest === undefined ? 'no client had this site' : extent
   const earlier = unserved.length === 0 ? felt : `Users of ${formatList(unserved, 3)} had no healthy site`
-  const isMoving = move?.share !== 0 && !hasStayed
-  const moves = listMoves(incident, now) ?? (isMoving ? [{ from: down, to: now, kind: 'mild' as const }] : [])
+  const moves = listMoves(incident, now)
   const rerouted = moves.slice(-1).map(
     ({ from, to }): UserImpact => ({
       name: 'Rerouted',
@@ -93,9 +86,13 @@ export function userImpact(
     }),
   )
   const kept = incident.services.flatMap((hurt) => (hurt.keptAt && !hurt.now && !hurt.isFlapping ? hurt.service : []))
-  const expiring = expire <= now ? 'caches expired' : `caches expire in ${formatRoughDuration(expire - now)}`
-  const caches = kept.length > 0 ? `still in the answers of ${formatList(kept, 3)}` : expiring
-  const cachedUntil = Math.min(expire, errors.find(({ to }) => to >= left)?.to ?? left)
+  const expiry = errorsOf(incident).at(-1)?.to ?? 0
+  const expiring = expiry <= now ? 'caches expired' : `caches expire in ${formatRoughDuration(expiry - now)}`
+  const open = kept.length > 0 ? `still in the answers of ${formatList(kept, 3)}` : 'some clients have no healthy site'
+  const caches = expiry === Infinity ? open : expiring
+  // Clients that leave for another dead site have not failed over.
+  const reaction = stranded.length > 0 ? 'change' : 'failover'
+  const cachedUntil = Math.min(Date.parse(incident.cachesExpireAt), errors.find(({ to }) => to >= left)?.to ?? left)
   return [
     {
       name: 'Errors',
@@ -110,20 +107,19 @@ export function userImpact(
       : {
           name: 'DNS',
           bars: [
-            { from: failed, to: left, kind: 'waits' },
+            { from: Date.parse(incident.firstFailureAt), to: left, kind: 'waits' },
             { from: left, to: cachedUntil, kind: 'cached' },
           ],
-          verdict: `${last === undefined ? 'First' : 'Last'} failover at ${formatClock(left, now)},`,
+          verdict: `${last === undefined ? 'First' : 'Last'} ${reaction} at ${formatClock(left, now)},`,
           detail: waiting > 0 ? `${waiting} of ${alive.length} servers pending` : caches,
         },
   ]
 }
 
-/** The periods in which clients had other sites. Undefined if the incident lists none. */
-function listMoves({ rerouted }: IncidentBody, now: number): readonly Bar[] | undefined {
-  if (rerouted === undefined) return undefined
+/** The periods in which clients had other sites. */
+function listMoves({ rerouted }: IncidentBody, now: number): readonly Bar[] {
   const bars: Bar[] = []
-  for (const period of rerouted.periods.filter(({ moved }) => moved.length > 0)) {
+  for (const period of rerouted?.periods.filter(({ moved }) => moved.length > 0) ?? []) {
     const from = Date.parse(period.from)
     const to = period.to === null ? now : Date.parse(period.to)
     bars.push({ from: bars.at(-1)?.to === from ? bars.pop()!.from : from, to, kind: 'mild' })

@@ -132,6 +132,10 @@ function describeIncident(
     ...{ at: new Date(at).getTime(), kind: 'health', isHarm, subject, text, names },
     ...(detail === undefined ? {} : { detail }),
   })
+  const inSeries = (event: TimelineEvent, name: string): TimelineEvent => ({
+    ...event,
+    series: `${incident.id} ${name}`,
+  })
   // A pool with manual failback may be drained before the incident sees it, but it went down with the others.
   const drained = actions.flatMap((action) => {
     if (action.kind !== 'override' || action.action !== 'made' || !isHold(action.override)) return []
@@ -153,14 +157,10 @@ function describeIncident(
     change(downAt, site, `${formatExtent(extent)}: ${reason}`, true, firstMove?.text),
     ...moves
       .filter((move) => move !== firstMove)
-      .map(({ at, text }) => ({ ...change(at, `Clients of ${site}:`, text), series: `${incident.id} moves` })),
+      .map(({ at, text }) => inSeries(change(at, `Clients of ${site}:`, text), 'moves')),
     ...outages.flatMap(({ from, to }) => [
-      ...(from > Date.parse(downAt)
-        ? [{ ...change(from, site, 'failed again', true), series: `${incident.id} down` }]
-        : []),
-      ...(to < endedAt - TOGETHER_MS
-        ? [{ ...change(to, site, 'passes its checks again'), series: `${incident.id} up` }]
-        : []),
+      ...(from > Date.parse(downAt) ? [inSeries(change(from, site, 'failed again', true), 'down')] : []),
+      ...(to < endedAt - TOGETHER_MS ? [inSeries(change(to, site, 'passes its checks again'), 'up')] : []),
     ]),
     ...later.map((stage) => change(stage.at, site, formatExtent(stage), true)),
     ...departuresOf(incident).map(({ at, services }) => ({

@@ -93,12 +93,12 @@ export function toIncidentBody(whole: Incident): IncidentBody {
     firstFailureAt: formatTime(incident.firstFailureAt),
     downAt: formatTime(incident.downAt),
     cachesExpireAt: formatTime(incident.cachesExpireAt),
-    servers: incident.servers.map(({ server, answersChangedAt }) => {
-      return { server, answersChangedAt: formatTimeOrNull(answersChangedAt) }
-    }),
-    full: incident.full.map(({ site, since, until }) => {
-      return { site, since: formatTime(since), until: formatTimeOrNull(until) }
-    }),
+    servers: incident.servers.map((peer) => ({ ...peer, answersChangedAt: formatTimeOrNull(peer.answersChangedAt) })),
+    full: incident.full.map((full) => ({
+      ...full,
+      since: formatTime(full.since),
+      until: formatTimeOrNull(full.until),
+    })),
     upAt: formatTimeOrNull(incident.upAt),
   }
 }
@@ -109,17 +109,8 @@ function onlyFlaps({ now, outages, unserved = [] }: HurtService): boolean {
 }
 
 function toHurtServiceBody(hurt: HurtService): IncidentBody['services'][number] {
-  const {
-    moved = null,
-    joinedAt,
-    partialUntil,
-    outages = [],
-    unserved = [],
-    periodsLeftOut: _,
-    overAs: __,
-    destinations = [],
-    ...service
-  } = hurt
+  const { moved = null, joinedAt, partialUntil, outages = [], unserved = [], destinations = [], ...rest } = hurt
+  const { periodsLeftOut: _, overAs: __, ...service } = rest
   const last = outages.at(-1)
   const leftAt = last?.leftAt && outages.find((outage) => outage.leftAt)?.leftAt
   return {

@@ -151,16 +151,8 @@ function followOutages(
   const isDown = pool.isKeptOut ? outage.isDown : pool.failure === 'down'
   // The share of failed probes becomes more exact with time.
   const cause = (open?.awaitsReason || (open?.isPartial && pool.isUnreliable)) && pool.cause
-  return [
-    ...earlier,
-    {
-      ...followAnswers(outage, pool, at),
-      ...cause,
-      isDown,
-      isPartial: outage.isPartial && !isDown,
-      ...(pool.isUnreliable && { isUnreliable: true }),
-    },
-  ]
+  const state = { isDown, isPartial: outage.isPartial && !isDown, ...(pool.isUnreliable && { isUnreliable: true }) }
+  return [...earlier, { ...followAnswers(outage, pool, at), ...cause, ...state }]
 }
 
 /** A pool that is down returns to the answers when clients have no better one. One with endpoints up returns with these, and harms nobody. */

@@ -2,16 +2,16 @@ import { isDeepStrictEqual } from 'node:util'
 import { maxOf } from '@windrose/system'
 import type { PoolId } from '@windrose/text'
 import { endDestinations, followDestinations } from './destinations.ts'
-import type {
-  ChangedServer,
-  ClientWeight,
-  EndWithoutRecovery,
-  FullSite,
-  HurtService,
-  Incident,
-  MovedClientShare,
+import {
+  type ChangedServer,
+  type ClientWeight,
+  type EndWithoutRecovery,
+  type FullSite,
+  type HurtService,
+  type Incident,
+  incidentId,
+  type MovedClientShare,
 } from './incident.ts'
-import { incidentId } from './incident.ts'
 import { type Bounds, endUnseen, followPeriods, type PoolHarm } from './periods.ts'
 
 /** The facts from which incidents begin, grow and end at one moment. Times are epoch milliseconds. */
@@ -110,13 +110,8 @@ function endIfOver(incident: Incident, inputs: IncidentInputs): Incident {
     return state === 'up' || state === 'unknown' ? ended : { ...ended, endedAs: state }
   })
   const isRemoved = services.every(({ endedAs }) => endedAs === 'removed')
-  return {
-    ...incident,
-    services,
-    upAt: Math.max(at, incident.worseAt),
-    isRemoved,
-    full: followFull(incident.full, [], at),
-  }
+  const upAt = Math.max(at, incident.worseAt)
+  return { ...incident, services, upAt, isRemoved, full: followFull(incident.full, [], at) }
 }
 
 function goOn(incident: Incident, pools: readonly AvoidedPool[], inputs: IncidentInputs): Incident {
@@ -136,11 +131,8 @@ function goOn(incident: Incident, pools: readonly AvoidedPool[], inputs: Inciden
     const late = worseAt !== incident.downAt && { joinedAt: worseAt }
     return { service, moved: undefined, ...late, ...(isPartial && { partialUntil: null }) }
   })
-  const dead = new Set(
-    inputs.moves.size === 0
-      ? []
-      : inputs.avoided.flatMap((pool) => (pool.failure === 'down' ? `${pool.service}/${pool.site}` : [])),
-  )
+  const down = inputs.moves.size === 0 ? [] : inputs.avoided.filter(({ failure }) => failure === 'down')
+  const dead = new Set(down.map(({ service, site }) => `${service}/${site}`))
   const follow = (hurt: HurtService): HurtService => {
     const pool = poolOf.get(hurt.service)
     const next = followService(hurt, incident.site, pool, inputs)

@@ -3,7 +3,7 @@ import type { Configuration } from '@windrose/config'
 import { ApiError, chooseServices, countedLoad, type Server, VERDICT_WORDS } from '@windrose/core'
 import { createReporter, type EndpointIndex } from '@windrose/fleet'
 import { namesByService } from '@windrose/snapshot'
-import { copyHealth, type HealthTable, healthOf, isHealthy, isShownFlapping } from '@windrose/steering'
+import { type HealthTable, healthOf, isHealthy, isShownFlapping } from '@windrose/steering'
 import { BEAT_MS, Memo } from '@windrose/system'
 import { listAvoided } from '../unreliable/unreliable.ts'
 import { ANSWER_RATES_MS, AnswerRates } from './answer-rates.ts'
@@ -42,7 +42,6 @@ function listServices(server: Server, answerRates: AnswerRates, team: string | u
   const isChosen = chooseServices(configuration, team)
   const names = namesOf(server)
   const sites = sitesByService(server)
-  const rank = createRanker(server)
   const lost = sites.map(severity)
   const order = configuration.services
     .flatMap(({ name, index }) => (isChosen(name) ? index : []))
@@ -51,7 +50,7 @@ function listServices(server: Server, answerRates: AnswerRates, team: string | u
     services: order.slice(0, SERVICES_SHOWN).map((index) => ({
       service: configuration.services[index]!.name,
       ...names[index]!,
-      sites: rank(index),
+      sites: markStandbys(server, index, sites[index]!),
       answersPerSecond: sumLast(
         sites[index]!.map(({ site }) => answerRates.of(configuration.services[index]!.name, site)),
       ),
@@ -101,18 +100,10 @@ function sitesByService({ served, fleet }: Server): readonly ServiceSites[] {
   )
 }
 
-/** Gives the sites of a service, with the standbys marked. That asks the policy, so it is done only for the services that are shown. */
-function createRanker(server: Server): (service: number) => ServiceSites {
-  const { endpointIndex } = server.fleet
-  const sites = sitesByService(server)
-  let scratch: HealthTable | undefined
-  const copy = (): HealthTable => (scratch ??= copyHealth(endpointIndex.table.health))
-  return (service) => {
-    const ranks = rankSites(endpointIndex.configuration.services[service]!, endpointIndex, copy)
-    return sites[service]!.map((pool) =>
-      ranks.get(pool.site) === 0 ? pool : { ...pool, standby: ranks.get(pool.site) ?? null },
-    )
-  }
+/** This asks the policy, so it is done only for the services that are shown. */
+function markStandbys({ fleet: { endpointIndex } }: Server, service: number, sites: ServiceSites): ServiceSites {
+  const ranks = rankSites(endpointIndex.configuration.services[service]!, endpointIndex)
+  return sites.map((pool) => (ranks.get(pool.site) === 0 ? pool : { ...pool, standby: ranks.get(pool.site) ?? null }))
 }
 
 function countPools(
@@ -176,7 +167,7 @@ function describeService(
   return {
     service: name,
     ...namesOf(server)[index]!,
-    sites: createRanker(server)(index).map((pool) => ({
+    sites: markStandbys(server, index, sitesByService(server)[index]!).map((pool) => ({
       ...pool,
       answersPerSecond: answerRates.of(name, pool.site),
       latencyMs: latencies.of(name, pool.site),

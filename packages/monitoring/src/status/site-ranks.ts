@@ -1,33 +1,30 @@
 import type { EndpointIndex } from '@windrose/fleet'
 import { leafPools } from '@windrose/guarantees'
-import { changeRow, DOWN, type HealthTable, type Service } from '@windrose/steering'
+import { changeRow, copyHealth, DOWN, type HealthTable, type Service } from '@windrose/steering'
 import { reachOf } from '../incidents/inputs/reach.ts'
 
-/**
- * The order in which a service answers with its sites, by name: 0 for those that clients get now, 1 for those that they get when these
- * have failed, and so on. A site that no client would get is missing. `scratch` gives a copy of the health table, which this overwrites.
- */
-export function rankSites(
-  service: Service,
-  index: EndpointIndex,
-  scratch: () => HealthTable,
-): ReadonlyMap<string, number> {
-  const epoch = index.table.epochs[service.index]!
+/** By the name of a site: 0 if clients get it now, 1 if they get it when those have failed, and so on. It is missing if nobody would. */
+type SiteRanks = ReadonlyMap<string, number>
+
+/** Asks the policy of a service in which order it answers with its sites. */
+export function rankSites(service: Service, index: EndpointIndex): SiteRanks {
+  const { health, epochs } = index.table
   const known = KNOWN.get(service)
-  if (known?.epoch === epoch) return known.ranks
+  if (known !== undefined && known.epoch === epochs[service.index]) return known.ranks
   const ranks = new Map<string, number>()
   const pools = leafPools(service)
-  for (let [rank, left, health] = [0, pools, index.table.health]; left.length > 0; rank++) {
-    for (const { site, siteName } of left) if (reachOf(service, site, index, health) > 0) ranks.set(siteName, rank)
-    if (left.every(({ siteName }) => !ranks.has(siteName))) break
-    left = left.filter(({ siteName }) => !ranks.has(siteName))
-    health = scratch()
+  for (let [rank, table] = [0, health]; ; rank++) {
+    const next = pools.filter(({ site, siteName }) => !ranks.has(siteName) && reachOf(service, site, index, table) > 0)
+    for (const { siteName } of next) ranks.set(siteName, rank)
+    if (next.length === 0 || pools.every(({ siteName }) => ranks.has(siteName))) break
+    table = SCRATCH.getOrInsertComputed(health, copyHealth)
     for (const { siteName, endpoints } of pools)
-      for (const { index: row } of endpoints)
-        changeRow(health, row, (cell) => (ranks.has(siteName) ? DOWN : cell), index.table.health)
+      for (const row of endpoints) changeRow(table, row.index, (cell) => (ranks.has(siteName) ? DOWN : cell), health)
   }
-  KNOWN.set(service, { epoch, ranks })
+  KNOWN.set(service, { epoch: epochs[service.index]!, ranks })
   return ranks
 }
 
-const KNOWN = new WeakMap<Service, { readonly epoch: number; readonly ranks: ReadonlyMap<string, number> }>()
+const KNOWN = new WeakMap<Service, { readonly epoch: number; readonly ranks: SiteRanks }>()
+/** A copy of each table, of which only the rows of the service in question are valid. */
+const SCRATCH = new WeakMap<HealthTable, HealthTable>()

@@ -11,7 +11,7 @@ import {
   toDestinationsBody,
 } from '../destinations.ts'
 import type { HurtService } from '../incident.ts'
-import { type Bounds, type IncidentPeriod, wasCached } from '../periods.ts'
+import { type Bounds, type IncidentPeriod, type PoolOutage, wasCached } from '../periods.ts'
 import { type KeptRecord, parseKeptRecord } from '../records/archive.ts'
 import { joinActions } from '../records/recent-actions.ts'
 import { EVENTS_MAX, type IncidentRecord, type ServiceTraffic } from '../records/record.ts'
@@ -91,12 +91,11 @@ interface Account {
 type ServiceReport = IncidentReportBody['services'][number]
 
 function joinService(accounts: readonly Account[], firstReason: string): ServiceReport {
-  const outages = accounts.flatMap(
-    ({ hurt, witness }) => hurt.outages?.map((outage) => ({ ...outage, ...witness })) ?? [],
-  )
-  const unserved = accounts.flatMap(
-    ({ hurt, witness }) => hurt.unserved?.map((clients) => ({ ...clients, ...witness })) ?? [],
-  )
+  const recorded = <Period>(
+    listOf: (hurt: HurtService) => readonly Period[] | undefined,
+  ): (Period & RecordingServer)[] =>
+    accounts.flatMap(({ hurt, witness }) => listOf(hurt)?.map((period) => ({ ...period, ...witness })) ?? [])
+  const [outages, unserved] = [recorded((hurt) => hurt.outages), recorded((hurt) => hurt.unserved)]
   const counts = accounts.flatMap(({ traffic }) => traffic?.answers ?? [])
   const destinations = joinDestinations(accounts)
   const { service, endedAs } = accounts[0]!.hurt
@@ -104,23 +103,7 @@ function joinService(accounts: readonly Account[], firstReason: string): Service
   return {
     service,
     reason: [...reasons].slice(-REASONS_MAX).join('; ') || firstReason,
-    outages: joinPeriods(outages).map((period) => {
-      const { seen } = period
-      const left = leftOf(seen)
-      // Servers give the same answers, so the record that reaches furthest stands for all.
-      const { keptAt, gaps = [] } = seen.findLast((own) =>
-        seen.every((other) => other.recordedUntil <= own.recordedUntil),
-      )!
-      return {
-        ...toPeriodBody(period),
-        isPartial: seen.every(({ isPartial }) => isPartial),
-        left: left && toBoundsBody(left),
-        ...(keptAt !== undefined && { keptAt: formatTime(keptAt) }),
-        ...(gaps.length > 0 && { gaps: gaps.map(({ from, to }) => ({ from: formatTime(from), to: formatTime(to) })) }),
-        cachesExpireAt:
-          left && seen.some(wasCached) ? formatTime(left.latest! + maxOf(seen.map(({ ttlMs }) => ttlMs))) : null,
-      }
-    }),
+    outages: joinPeriods(outages).map(toOutageBody),
     unserved: [...Map.groupBy(unserved, ({ clients }) => clients).values()]
       .flatMap(joinPeriods)
       .sort((a, b) => a.began.latest! - b.began.latest!)
@@ -138,6 +121,22 @@ function joinService(accounts: readonly Account[], firstReason: string): Service
 }
 
 const REASONS_MAX = 3
+
+function toOutageBody(period: JoinedPeriod<PoolOutage>): ServiceReport['outages'][number] {
+  const { seen } = period
+  const left = leftOf(seen)
+  const ttlMs = maxOf(seen.map((outage) => outage.ttlMs))
+  // Servers give the same answers, so the record that reaches furthest stands for all.
+  const { keptAt, gaps = [] } = seen.reduce((best, own) => (own.recordedUntil >= best.recordedUntil ? own : best))
+  return {
+    ...toPeriodBody(period),
+    isPartial: seen.every(({ isPartial }) => isPartial),
+    left: left && toBoundsBody(left),
+    ...(keptAt !== undefined && { keptAt: formatTime(keptAt) }),
+    ...(gaps.length > 0 && { gaps: gaps.map(({ from, to }) => ({ from: formatTime(from), to: formatTime(to) })) }),
+    cachesExpireAt: left && seen.some(wasCached) ? formatTime(left.latest! + ttlMs) : null,
+  }
+}
 
 /** Servers give the same answers, so the first whole record stands for all. Without one, each record adds what follows the others. */
 function joinDestinations(accounts: readonly Account[]): readonly Destinations[] {
@@ -176,13 +175,13 @@ function worstFirst(services: readonly ServiceReport[], now: number): readonly S
   )
 }
 
-function listNotes(records: readonly IncidentRecord[], isDoubted: boolean, isEndUnknown: boolean): readonly string[] {
+function listNotes(records: readonly IncidentRecord[], isDoubted: boolean, isOpen: boolean): readonly string[] {
   const places = [...new Set(records.flatMap(({ seenFrom }) => seenFrom))].sort()
   return [
     isDoubted && 'The majority contradicts this incident: only an isolated server saw a failure.',
     records.every(({ seenFrom }) => seenFrom.length > 0) &&
       `The failure was first seen from ${formatList(places)} only, so it may have been a broken link.`,
-    isEndUnknown && 'The records break off before the end, so the site may have been down for longer.',
+    isOpen && 'The records break off before the end, so the site may have been down for longer.',
     records.some(({ isClockWrong }) => isClockWrong) && 'The clock of this server was wrong, and so are these times.',
     records.some(({ actions, pages }) => Math.max(2 * actions.length, pages.length) >= EVENTS_MAX) &&
       'There were too many actions or pages to list all.',

@@ -26,13 +26,8 @@ export interface JoinedPeriod<Period extends IncidentPeriod> {
 export function joinPeriods<Period extends IncidentPeriod>(
   periods: readonly RecordedPeriod<Period>[],
 ): readonly JoinedPeriod<Period>[] {
-  const spanOf = ({
-    began,
-    seenAt,
-    ended,
-    recordedUntil,
-    isUnreliable,
-  }: RecordedPeriod<Period> & Pick<PoolOutage, 'isUnreliable'>): [number, number] => {
+  const spanOf = (period: RecordedPeriod<Period> & Pick<PoolOutage, 'isUnreliable'>): [number, number] => {
+    const { began, seenAt, ended, recordedUntil, isUnreliable } = period
     // One server may see the end of a short period before another sees its start.
     const from = Math.max(began.earliest ?? began.latest!, began.latest! - APART_MS)
     if (ended === undefined) return [from, recordedUntil]
