@@ -231,7 +231,7 @@ describe.each([
     await wrong.goto(`${first.api}/#timeline`)
     await wrong.locator('.live', { hasText: /^live/ }).waitFor()
     await wrong
-      .locator('.events li', { hasText: /Cached answers for fra have expired/ })
+      .locator('.events li', { hasText: /fra is down for/ })
       .first()
       .waitFor()
   })

@@ -33,7 +33,7 @@ export const SEEN = {
 const VERDICT_MS = 15_000
 /** Clients ask once a second, and servers do not act at the same moment. */
 const EXACT_MS = 2500
-/** A report gives one figure for sites that fail within this time. */
+/** A report gives one figure for times that its probes cannot tell apart. */
 const TOGETHER_SECONDS = 3
 /** In the table of services: for how long new connections could fail. */
 const DURATION_COLUMN = 4
