@@ -22,20 +22,18 @@ export function describeDetours(
 
 /** Joins the detours of one kind that several services have. Each keeps its own share and area only if all have the same. */
 export function joinDetours(detours: readonly DetourBody[]): readonly DetourBody[] {
-  return Map.groupBy(withoutTwins(detours), ({ kind, family }) => `${kind} ${family}`)
-    .values()
-    .map((alike): DetourBody => {
-      const { family, kind, share, area } = alike[0]!
-      return {
-        service: formatList(alike.map(({ service }) => service)),
-        family,
-        kind,
-        sites: [...new Set(alike.flatMap(({ sites }) => sites))],
-        ...(alike.every((detour) => detour.share === share) && { share }),
-        ...(alike.every((detour) => detour.area === area) && { area }),
-      }
-    })
-    .toArray()
+  const groups = Map.groupBy(withoutTwins(detours), ({ kind, family }) => `${kind} ${family}`)
+  return [...groups.values()].map((alike): DetourBody => {
+    const { family, kind, share, area } = alike[0]!
+    return {
+      service: formatList(alike.map(({ service }) => service)),
+      family,
+      kind,
+      sites: [...new Set(alike.flatMap(({ sites }) => sites))],
+      ...(alike.every((detour) => detour.share === share) && { share }),
+      ...(alike.every((detour) => detour.area === area) && { area }),
+    }
+  })
 }
 
 function withoutTwins(detours: readonly DetourBody[]): readonly DetourBody[] {
