@@ -261,9 +261,8 @@ export function startProber(
       const isDown = (): boolean => reporter.stateOf(target.id) === TargetState.down
       const wasDown = isDown()
       const isNeeded = scheduler.isNeeded(target.id) && !hasVerdict(scores.get(target.id))
-      const judged = isNeeded ? { ...target, check: { ...target.check, rise: 1 } } : target
       if (!result.isLimit)
-        reporter.take(judged, { ...result, silenceMs: uplink.silenceMs(target) }, clock.monotonicMs())
+        reporter.take(target, { ...result, isNeeded, silenceMs: uplink.silenceMs(target) }, clock.monotonicMs())
       // Lost packets take a target down too, but by timeouts.
       const isRestart = !wasDown && isDown() && result.durationMs < target.check.timeoutMs
       if (result.outcome === 'success' || isRestart) scores.endRun(target.id, result.outcome === 'failure')

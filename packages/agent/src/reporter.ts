@@ -151,7 +151,7 @@ export class Reporter {
 
   /** Adds the result of a probe that has just ended. */
   take({ id, check }: ProbeTarget, result: TakenResult, now: number): void {
-    const { outcome, durationMs, kind, followsBurst, silenceMs = 0 } = result
+    const { outcome, durationMs, kind, followsBurst, isNeeded, silenceMs = 0 } = result
     const tracked = this.#tracked.get(id)
     const startedAt = now - durationMs
     if (tracked === undefined || isOvertaken(tracked, check, outcome, startedAt)) return
@@ -164,7 +164,8 @@ export class Reporter {
     }
     const usualMs = (check.downAfterMs ?? 0) * (followsBurst ? AFTER_BURST : 1)
     const hasLasted = now - tracked.failingSince >= Math.max(usualMs, silenceMs)
-    tracked.riseFall = applyResult(tracked.riseFall, outcome, check, hasLasted && this.#seenUp.has(tracked.address))
+    const counts = isNeeded ? { ...check, rise: 1 } : check
+    tracked.riseFall = applyResult(tracked.riseFall, outcome, counts, hasLasted && this.#seenUp.has(tracked.address))
     if (this.#isDoubted(tracked)) this.#doubtedAt = Math.max(this.#doubtedAt, tracked.failedAt)
     if (this.#isCut) this.#reviewDuringCut({ id, check }, tracked, outcome, now)
     else this.#review(id, tracked)
@@ -353,6 +354,8 @@ export interface ReporterMemory {
 export type TakenResult = Pick<ProbeResult, 'outcome' | 'durationMs' | 'kind' | 'followsBurst'> & {
   /** If the probe has timed out while the uplink of this vantage loses packets: for how long the failures must last. */
   readonly silenceMs?: number
+  /** Whether its pool needs the target so much that one success brings it back (C3). */
+  readonly isNeeded?: boolean
 }
 
 interface Tracked {
