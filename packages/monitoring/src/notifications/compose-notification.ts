@@ -1,12 +1,12 @@
 import { KINDS } from '@windrose/api'
-import { type Configuration, type NotifyTarget, receivesService } from '@windrose/config'
+import type { Configuration, NotifyTarget } from '@windrose/config'
 import type { Problem } from '@windrose/fleet'
 import { minOf } from '@windrose/system'
 import { poolOfId } from '@windrose/text'
 import { type Incident, incidentId, toIncidentBody } from '../incidents/incident.ts'
 import { joinIncidents } from '../incidents/join-incidents.ts'
 import { limitIncident } from '../incidents/limit-incident.ts'
-import { openDashboardUrl } from '../status/dashboard-url.ts'
+import { linkToNow } from '../status/dashboard-url.ts'
 import { describeEnd, describeProblems, type TextContext } from './compose-text.ts'
 import { hasNoAddress } from './evidence.ts'
 import { type Alert, type Notification, shorten } from './formats/format.ts'
@@ -15,6 +15,7 @@ import { type Group, groupOf } from './groups.ts'
 import type { LogEntry, OpenUpdate } from './log-entries.ts'
 import type { OpenGroup, Update } from './open-group.ts'
 import type { Retries } from './retries.ts'
+import { choiceOf } from './scopes.ts'
 import type { TrackedProblem } from './tracked-problems.ts'
 
 /** A notification that is due for one receiver. */
@@ -66,9 +67,7 @@ export function composeNotification(delivery: Delivery, previous: LogEntry | und
   const update = !isNews ? (first!.update ?? 0) : follows ? (previous!.update ?? 0) + 1 : 0
   const incident = chooseIncident(delivery, first, context)
   const flapping = new Set(findFlapping(delivery))
-  const manual =
-    group.kind === 'site_down' ? configuration.endpoints.filter(({ manualFailback }) => manualFailback) : []
-  const manualPools = new Set(manual.map(({ endpoint }) => poolOfId(endpoint.id)))
+  const manualPools = listManualPools(configuration.endpoints)
   const texts = { ...context, manualPools, seenFrom, incidents: delivery.incidents, sites: configuration.sites }
   const describe = (label: 'New' | 'Ongoing', problems: readonly TrackedProblem[], at = timeMs): string => {
     const flaps = problems.some((problem) => flapping.has(problem) || (!isNews && problem.told?.isFlapping))
@@ -129,7 +128,6 @@ export function composeNotification(delivery: Delivery, previous: LogEntry | und
     })),
   }
   const status = isEnd ? 'up' : 'down'
-  const url = openDashboardUrl(configuration.control)
   return {
     notification: {
       status,
@@ -139,7 +137,7 @@ export function composeNotification(delivery: Delivery, previous: LogEntry | und
       seenFrom,
       update,
       text,
-      link: url === null ? '' : `${url}/#now`,
+      link: linkToNow(configuration.control),
       harms: isEnd ? [] : listImpacts(ownOf([...new Set([...news, ...all])]), flapping),
       incident: toIncidentBody(incident),
       ...(keepsAlerts && { alerts }),
@@ -156,6 +154,15 @@ export function composeNotification(delivery: Delivery, previous: LogEntry | und
     groups: [...new Set([open.name, ...news.map(({ news: [record] }) => groupOf(record!))])],
   }
 }
+
+function listManualPools(endpoints: Configuration['endpoints']): ReadonlySet<string> {
+  return MANUAL_POOLS.getOrInsertComputed(
+    endpoints,
+    () => new Set(endpoints.flatMap(({ endpoint, manualFailback }) => (manualFailback ? poolOfId(endpoint.id) : []))),
+  )
+}
+
+const MANUAL_POOLS = new WeakMap<Configuration['endpoints'], ReadonlySet<string>>()
 
 /** The news that has been told so often lately that it now stays open until it has calmed down. To people, a page flaps as a whole. */
 function findFlapping({ target, group, news }: Delivery): readonly TrackedProblem[] {
@@ -214,7 +221,7 @@ function chooseIncident(
     if (purpose !== 'end') return { ...latest, id, upAt: undefined }
     // The incident that has the id may have begun earlier: this server was away, or the site failed again before the end was sent.
     const recorded = id === latest.id ? undefined : context.findIncident(id)
-    const earlier = recorded && limitIncident((service) => receivesService(target, service, configuration), recorded)
+    const earlier = recorded && limitIncident(choiceOf(target, configuration), recorded)
     if (earlier === undefined || earlier.downAt >= latest.downAt) return { ...latest, id }
     // A record without an end does not show that all its services are up again.
     const services = earlier.services.filter(({ now }) => earlier.upAt !== undefined || now === 'over')

@@ -53,7 +53,7 @@ export class Notifier {
       targets.keys().map((name) => [name, this.#outboxes.get(name) ?? new Outbox(name, this.#shared)]),
     )
     this.sent.hear()
-    const sender = evidence.poll(incidents.filter(({ upAt }) => upAt === undefined))
+    const sender = evidence.poll(targets.size > 0 ? incidents.filter(({ upAt }) => upAt === undefined) : [])
     const moment = {
       sender,
       configuration,

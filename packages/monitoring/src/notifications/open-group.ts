@@ -2,7 +2,7 @@ import { KINDS } from '@windrose/api'
 import type { Incident } from '../incidents/incident.ts'
 import type { Evidence } from './evidence.ts'
 import { ABANDONED_MS } from './firing.ts'
-import { type Group, readGroup } from './groups.ts'
+import { type Group, groupOf } from './groups.ts'
 import { type LogEntry, type OpenUpdate, readIds, UPDATES_MAX, updatesOf, writeIds } from './log-entries.ts'
 import type { NotificationLog } from './notification-log.ts'
 import type { Sender } from './sender.ts'
@@ -61,7 +61,7 @@ export class OpenGroup {
 
   /** The entry without some updates, and without the problems that were over at `endedAt`, whose return is then news. Undefined if that changes nothing. */
   without(ending: readonly Update[], endedAt: number): LogEntry | undefined {
-    const lasts = ({ goneSince }: TrackedProblem): boolean => !(goneSince! <= endedAt)
+    const lasts = ({ goneSince = Number.POSITIVE_INFINITY }: TrackedProblem): boolean => goneSince > endedAt
     if (
       this.accepted.every(
         (update) => !ending.includes(update) && (update.problems.every(lasts) || !update.problems.some(lasts)),
@@ -130,19 +130,14 @@ export class OpenGroup {
     const { now, isInMinority } = sender
     const isOwn = this.last?.isOwn === true
     return [...new Set(this.updates.flatMap(({ problems }) => problems))].filter((problem) => {
-      const name = problem.id.slice(problem.id.indexOf('@') + 1)
-      const group = readGroup(name)
-      // An unreliable pool is only named beside the reason for a page.
-      const isReason = group !== undefined && group.kind !== 'unreliable'
-      const isUnseen = isReason && problem.records.length === 0 && (incidents.get(name)?.upAt ?? 0) < this.last!.at
+      const { group, id } = problem
+      if (group === undefined) return false
+      const isUnseen = problem.records.length === 0 && (incidents.get(groupOf(group))?.upAt ?? 0) < this.last!.at
       const isSearching = isUnseen && !isSettled(group, sender)
-      const isFiring = isReason && problem.isFiring(now)
-      const isUnknown =
-        isUnseen && (isSearching || (isInMinority && !isOwn) || !evidence.knowsEnd(problem.id, group, isOwn))
-      const isOpen = isFiring || isUnknown || (isReason && elsewhere?.has(problem.id))
-      problem.goneSince = isOpen
-        ? undefined
-        : (problem.goneSince ?? (isReason ? now + (isUnseen && !isOwn ? ABANDONED_MS : 0) : Number.NaN))
+      const isFiring = problem.isFiring(now)
+      const isUnknown = isUnseen && (isSearching || (isInMinority && !isOwn) || !evidence.knowsEnd(id, group, isOwn))
+      const isOpen = isFiring || isUnknown || elsewhere?.has(id)
+      problem.goneSince = isOpen ? undefined : (problem.goneSince ?? now + (isUnseen && !isOwn ? ABANDONED_MS : 0))
       return isFiring || (isSearching && isOwn)
     })
   }
@@ -150,7 +145,10 @@ export class OpenGroup {
 
 /** Since when all of these problems have been over; Infinity if one of them lasts. */
 export function endOf(problems: readonly TrackedProblem[]): number {
-  return problems.reduce((latest, { goneSince = Number.POSITIVE_INFINITY }) => Math.max(latest, goneSince || 0), 0)
+  return problems.reduce(
+    (latest, { group, goneSince = Number.POSITIVE_INFINITY }) => Math.max(latest, group ? goneSince : 0),
+    0,
+  )
 }
 
 /** Whether the checks of a server have caught up with its start, and with the end of a cut. */

@@ -1,10 +1,9 @@
 import { KINDS } from '@windrose/api'
-import { type Configuration, type NotifyTarget, receivesService } from '@windrose/config'
-import type { Server, ServiceChoice } from '@windrose/core'
+import type { Configuration, NotifyTarget } from '@windrose/config'
+import type { Server } from '@windrose/core'
 import { lacksContact, type Problem } from '@windrose/fleet'
-import { Memo, maxOf } from '@windrose/system'
+import { maxOf } from '@windrose/system'
 import type { Incident } from '../incidents/incident.ts'
-import { limitIncident } from '../incidents/limit-incident.ts'
 import type { Delivery } from './compose-notification.ts'
 import type { Courier } from './courier.ts'
 import { type Belief, type Evidence, hasNoAddress } from './evidence.ts'
@@ -14,10 +13,11 @@ import { type Group, groupOf, isAlarm, readGroup } from './groups.ts'
 import { writeIds } from './log-entries.ts'
 import type { NotificationLog } from './notification-log.ts'
 import { endOf, OpenGroup, type Update } from './open-group.ts'
-import { hasScope } from './receivers/receivers.ts'
+import { findSharing, isMinor, isShared, pageAfterOf } from './page-after.ts'
 import { Retries } from './retries.ts'
+import { receives, viewIncident } from './scopes.ts'
 import { DEADLINE_MS, type Sender } from './sender.ts'
-import { type TrackedProblem, TrackedProblems } from './tracked-problems.ts'
+import { recordsOf, type TrackedProblem, TrackedProblems } from './tracked-problems.ts'
 
 /** The parts of the notifier that serve all receivers. */
 export interface Shared {
@@ -29,7 +29,7 @@ export interface Shared {
 }
 
 /** The facts of one poll. */
-interface Moment {
+export interface Moment {
   readonly sender: Sender
   readonly configuration: Configuration
   readonly timeMs: number
@@ -42,7 +42,7 @@ interface Moment {
 }
 
 /** One group at one moment. */
-interface Pending {
+export interface Pending {
   readonly group: Group
   readonly open: OpenGroup
   /** The open incident of a site, as far as it concerns the receiver. */
@@ -256,50 +256,9 @@ export class Outbox {
 
 const SURE: Belief = { sureAt: 0, seenFrom: [] }
 
-function recordsOf(problems: readonly TrackedProblem[]): readonly Problem[] {
-  return problems.flatMap(({ news }) => news)
-}
-
 /** When this server learnt of the last notification of a group. */
 function lastToldAt({ accepted }: OpenGroup): number {
   return maxOf(accepted.at(-1)?.problems.map(({ toldAt }) => toldAt) ?? [])
-}
-
-/** Whether a receiver is told of a problem. One without a service or team goes to those that are not limited, or to all if there is none. */
-function receives(
-  target: NotifyTarget,
-  { kind, about: { services, team } }: Problem,
-  configuration: Configuration,
-): boolean {
-  if (KINDS[kind].sentTo === 'tickets' && target.problems !== 'ticket') return false
-  if (!hasScope(target)) return true
-  if (services !== undefined) return services.some(choiceOf(target, configuration))
-  return team === undefined ? configuration.notify.every(hasScope) : team === target.team
-}
-
-/** Tells the services of a receiver. Each poll asks for thousands, and `limitIncident` keeps its result while it gets the same function. */
-function choiceOf(target: NotifyTarget, configuration: Configuration): ServiceChoice {
-  return CHOICES.of(target, [configuration], () => {
-    const known = new Map<string, boolean>()
-    return (service) => known.getOrInsertComputed(service, () => receivesService(target, service, configuration))
-  })
-}
-
-const CHOICES = new Memo<ServiceChoice>()
-
-/** A service may leave a team during its outage, and the team must still hear of the end. */
-function viewIncident(
-  target: NotifyTarget,
-  site: string,
-  { updates }: OpenGroup,
-  { incidents, configuration }: Moment,
-): Incident | undefined {
-  const incident = incidents.get(site)
-  if (incident === undefined || !hasScope(target)) return incident
-  const isOwn = choiceOf(target, configuration)
-  const told = updates.flatMap(({ problems }) => problems.flatMap(({ records }) => records[0]?.impact?.service ?? []))
-  const former = new Set(told.filter((service) => !isOwn(service)))
-  return limitIncident(former.size === 0 ? isOwn : (service) => isOwn(service) || former.has(service), incident)
 }
 
 /**
@@ -319,56 +278,6 @@ function findDue(
   return due
 }
 
-/** For how many milliseconds a problem of this kind must have lasted. The alarms have timers of their own. */
-function pageAfterOf({ pageAfterMs = 0 }: NotifyTarget, group: Group): number {
-  return isShared(group) ? pageAfterMs : 0
-}
-
-function isShared({ kind }: Group): boolean {
-  return kind === 'site_down' || kind === 'pool_unreliable'
-}
-
-/**
- * The news of other groups that a page to a receiver with `page_after` names too, and then stands for (A13). Probes need minutes to confirm
- * that pools half work, each by chance, so a page about errors also names the pools whose probes fail already.
- */
-function findSharing(
-  target: NotifyTarget,
-  own: Pending,
-  groups: readonly Pending[],
-  now: number,
-): readonly TrackedProblem[] {
-  if (!target.pageAfterMs || !(isShared(own.group) || isAlarm(own.group))) return []
-  const isWorst = hasNoAddress(recordsOf(own.due))
-  const hasErrors = isWorst || own.group.kind !== 'site_down' || own.due.some(({ times }) => times > 0)
-  const joins = ({ group, due, belief }: Pending): boolean =>
-    group.kind === 'unreliable'
-      ? hasErrors
-      : isShared(group) && now >= belief.sureAt && (isWorst || !hasNoAddress(recordsOf(due)))
-  return groups.flatMap((other) =>
-    other !== own && joins(other) ? other.due.filter(({ isSending }) => !isSending) : [],
-  )
-}
-
-/**
- * Whether the news of a site is only a ticket. For people it is if it has moved no client, or if slower checks have found more failovers of a
- * fault that has paged: these pools last worked before the page.
- */
-function isMinor(
-  { failovers, pageAfterMs }: NotifyTarget,
-  news: readonly Problem[],
-  { accepted, sent }: OpenGroup,
-): boolean {
-  if (news[0]!.kind !== 'site_down' || hasNoAddress(news)) return false
-  const pagedAt = accepted.findLast(({ update }) => !sent!.tickets?.includes(update))?.at ?? Number.NaN
-  const isFoundLate = ({ since = 0, impact }: Problem): boolean =>
-    !impact!.awaitsFailback && impact!.workedAt! < pagedAt && since > pagedAt && since - pagedAt < SLOW_CHECK_MS
-  return (
-    failovers === 'ticket' ||
-    (Boolean(pageAfterMs) && news.every((problem) => problem.impact!.isIdle || isFoundLate(problem)))
-  )
-}
-
 /** How long a server delays a notification for each server that ranks before it, and so should send first. */
 const RANK_MS = 30_000
 /** The others resolve nothing that a server has seen until it has been silent for ABANDONED_MS. This is shorter, so there is no gap. */
@@ -380,4 +289,3 @@ const UPDATE_MS = 20_000
 const MOVES_MS = 5000
 /** By then a site that recovers as a whole has sent its one end. */
 const CALM_MS = 10_000
-const SLOW_CHECK_MS = 120_000

@@ -13,6 +13,7 @@ import { minOf, SILENCE_MS } from '@windrose/system'
 import { parsePoolId } from '@windrose/text'
 import type { Incident } from '../incidents/incident.ts'
 import { problemsOf } from '../incidents/incident-problems.ts'
+import { TOGETHER_MS } from '../status/find-causes.ts'
 import { Failbacks } from './failbacks.ts'
 import { isAlarm } from './groups.ts'
 import { findPlannedWork, type Listener } from './planned-work.ts'
@@ -156,5 +157,3 @@ function dormant(problem: Problem): Problem {
 
 /** A page may name an `unreliable` pool. */
 const SENT_NOTES = NOTE_KINDS.filter((kind) => KINDS[kind].sentTo !== 'none' || kind === 'unreliable')
-/** The parts of one site are missed within this time. */
-const TOGETHER_MS = 60_000

@@ -1,5 +1,6 @@
 import { KINDS } from '@windrose/api'
 import { Inhibitor, type Problem, RETURN_MS, SOON_MS } from '@windrose/fleet'
+import { type Group, readGroup } from './groups.ts'
 
 /** What the notification log says of one problem. */
 export interface Told {
@@ -14,6 +15,8 @@ export interface Told {
 /** One problem at one receiver. Times are in milliseconds of LivedClock. */
 export class TrackedProblem {
   readonly id: string
+  /** Undefined if it keeps no notification open, and ends with its update: an unreliable pool is only named beside the reason for a page. */
+  readonly group: Group | undefined
   /** Its records when it last held. Empty if only other processes have seen it. */
   records: readonly Problem[] = []
   /** Those that the receiver should get now. */
@@ -23,7 +26,7 @@ export class TrackedProblem {
   newSince: number | undefined
   /** When it last held. */
   heldAt: number
-  /** Since when no server has seen it, although it is in the log. NaN if it keeps nothing open, and ends with its update. */
+  /** Since when no server has seen it, although it is in the log. */
   goneSince: number | undefined
   told: Told | undefined
   /** How often the receiver was told, and when this server learnt of the last time. */
@@ -38,7 +41,9 @@ export class TrackedProblem {
   isSending = false
 
   constructor(id: string, now: number) {
+    const group = readGroup(id.slice(id.indexOf('@') + 1))
     this.id = id
+    this.group = group?.kind === 'unreliable' ? undefined : group
     this.heldAt = now
   }
 
@@ -74,6 +79,11 @@ export class TrackedProblem {
       (this.told.isFlapping && this.heldSince > this.toldAt + AGREE_MS && now - this.heldSince >= STAYS_MS)
     )
   }
+}
+
+/** The records that a receiver should get now. */
+export function recordsOf(problems: readonly TrackedProblem[]): readonly Problem[] {
+  return problems.flatMap(({ news }) => news)
 }
 
 /** The facts about a receiver that decide what is news to it. */

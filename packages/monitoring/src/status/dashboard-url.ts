@@ -19,6 +19,12 @@ export function openDashboardUrl(control: Control): string | null {
   return control.url === undefined && (isLoopbackAddress(address) || isUnspecified) ? null : dashboardUrl(control)
 }
 
+/** The link of a notification, to the dashboard's first view. Empty if other machines cannot open it. */
+export function linkToNow(control: Control): string {
+  const url = openDashboardUrl(control)
+  return url === null ? '' : `${url}/#now`
+}
+
 /** The URL of each other server's dashboard, and the addresses on which it answers queries. */
 export type Dashboards = SharedPart<{ readonly url: string | null } & DnsAddresses>
 

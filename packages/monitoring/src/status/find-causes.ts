@@ -88,4 +88,4 @@ export function seemsStoreOf(site: string, siteNames: readonly string[], label: 
 }
 
 /** Timeouts differ: the parts of one site are missed within this time. */
-const TOGETHER_MS = 60_000
+export const TOGETHER_MS = 60_000

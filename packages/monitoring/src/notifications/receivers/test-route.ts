@@ -4,7 +4,7 @@ import type { Configuration, NotifyTarget, ReceiverUrl } from '@windrose/config'
 import { ApiError, authorOf, type Caller, formatTime, requireTeam, type Server } from '@windrose/core'
 import { within } from '@windrose/system'
 import { formatList, printableText } from '@windrose/text'
-import { openDashboardUrl } from '../../status/dashboard-url.ts'
+import { linkToNow } from '../../status/dashboard-url.ts'
 import type { Notification } from '../formats/format.ts'
 import { receiverFormatName, receiverFormatOf } from '../formats/formats.ts'
 import { formatReceiver, formatReceiverUrl, type OnResult, Receivers } from './receivers.ts'
@@ -141,7 +141,6 @@ const LAST_MAIL_MS = 5000
 function composeTest({ id, host, served }: Server, by: string): Notification {
   const now = host.clock.wallMs()
   const at = formatTime(now)
-  const url = openDashboardUrl(served.current.compiled.configuration.control)
   const times = { firstFailureAt: at, downAt: at, cachesExpireAt: at, upAt: null }
   return {
     status: 'down',
@@ -152,7 +151,7 @@ function composeTest({ id, host, served }: Server, by: string): Notification {
     seenFrom: [],
     update: 0,
     text: `TEST: ${by} is testing the notifications of windrose server ${id}. This is not an outage.`,
-    link: url === null ? '' : `${url}/#now`,
+    link: linkToNow(served.current.compiled.configuration.control),
     incident: {
       id: `test-${now}`,
       site: '',
