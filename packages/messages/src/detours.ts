@@ -37,7 +37,8 @@ export function joinDetours(detours: readonly DetourBody[]): readonly DetourBody
 }
 
 function withoutTwins(detours: readonly DetourBody[]): readonly DetourBody[] {
-  const keyOf = ({ service, kind, sites }: DetourBody): string => `${service} ${kind} ${sites.toSorted()}`
+  const keyOf = ({ service, kind, sites, share }: DetourBody): string =>
+    `${service} ${kind} ${sites.toSorted()} ${share}`
   const ofIpv4 = new Set(detours.filter(({ family, kind }) => family === 'ipv4' && kind !== 'no_address').map(keyOf))
   return detours.filter((detour) => detour.family === 'ipv4' || !ofIpv4.has(keyOf(detour)))
 }

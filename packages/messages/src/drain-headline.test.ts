@@ -105,6 +105,14 @@ test.each([
   }
 })
 
+test('IPv6 has a sentence of its own if more of its clients are harmed', () => {
+  const detours = [
+    detour('stays', { sites: ['fra'], share: 0.1 }),
+    detour('stays', { sites: ['fra'], share: 1, family: 'ipv6' }),
+  ]
+  expect(judged([], moved, { preview: { detours } }).heading).toContain(', and all IPv6 clients of api stay at fra.')
+})
+
 test('a lower share is told as a return', () => {
   expect(judged([], { moved: 0.3, moves: [{ from: 'iad', to: 'fra', share: 0.3 }] }, { percent: 20 }).heading).toBe(
     'Lowering the drain of fra to 20 % sends 30 % of recent queries back to fra.',

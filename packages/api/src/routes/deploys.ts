@@ -105,7 +105,7 @@ export const DEPLOY_ROUTES = {
       ),
     output: OverrideMadeBody,
     statuses: [201, 200],
-    errors: [409, 429],
+    errors: [409, 422, 429],
   },
   'GET /api/v1/drains/{id}': {
     summary: 'Get which clients may still be sent to a drained target, and whether it is healthy',

@@ -119,7 +119,11 @@ export const DetourBody = named('DetourBody', () =>
 
 const outlook = () => ({
   stranded: z.array(z.string()).describe('services that would have no other healthy endpoint for some clients'),
-  detours: z.array(DetourBody()).describe('where clients go other than to a healthy site in service'),
+  detours: z
+    .array(DetourBody())
+    .describe(
+      'where clients go other than to a healthy site in service; empty too if a warning begins with "no preview"',
+    ),
   replaced: z
     .array(OverrideBody())
     .optional()
@@ -237,7 +241,7 @@ export const OVERRIDE_ROUTES = {
     input: OverrideRequest,
     output: OverrideMadeBody,
     statuses: [201, 200],
-    errors: [429],
+    errors: [422, 429],
   },
   'DELETE /api/v1/overrides/{target}': {
     summary: 'Clear an override, or all active overrides of a target',

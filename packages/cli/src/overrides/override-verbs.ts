@@ -22,7 +22,7 @@ import { awaitDrain } from './await-override.ts'
 import { readLinger } from './linger.ts'
 import { describeStaying } from './obstacles.ts'
 import { refuseUndrained } from './other-servers.ts'
-import { printMoves } from './print-moves.ts'
+import { PREVIEW_TIMEOUT_MS, printMoves } from './print-moves.ts'
 
 /** Reads the value of `--share`. Returns a share from 0.01 to 1. */
 function readShareOption(text: string): number {
@@ -68,7 +68,7 @@ export async function setOverride(
   const from = input.from && readStart(input.from, new Date())
   const request = { ...readOverrideRequest(input), action, ...(from && { from }), ...share }
   if (dryRun) {
-    const effect = await client.call('POST /api/v1/overrides', request)
+    const effect = await client.call('POST /api/v1/overrides', request, { timeoutMs: PREVIEW_TIMEOUT_MS })
     for (const warning of effect.warnings) note(`warning: ${warning}`)
     if (json) return printJson(effect)
     printEffect(effect, true)

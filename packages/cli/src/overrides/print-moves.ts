@@ -5,8 +5,8 @@ import { formatPercent, formatPlainCount, parseOverrideTarget, percentOf } from 
 import type { ControlClient } from '../client/control-client.ts'
 
 const SERVICES_SHOWN = 3
-/** The server goes through all client networks for it, in a thread that yields to answering. */
-const PREVIEW_TIMEOUT_MS = 120_000
+/** The longest wait for a preview. The server goes through all client networks for it, and yields to other work. */
+export const PREVIEW_TIMEOUT_MS = 120_000
 
 /** Prints the preview of the drain of a site: the dashboard's headline, and who would move in its first services. */
 export async function printMoves(client: Pick<ControlClient, 'call'>, made: OverrideMadeBody): Promise<void> {

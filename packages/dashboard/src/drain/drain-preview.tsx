@@ -132,7 +132,7 @@ export function DrainPreview({ status, ...choice }: DrainChoice & { readonly sta
             {...request}
             title={changed ? `Change the drain of ${name}` : `Drain ${name}`}
             isRisky={isRisky}
-            isKnown={preview !== undefined}
+            isKnown={!isPending}
             fitsAt={
               !changed && preview?.detours.length === 0 && findOverfilled(loads) ? nextFit(hours, now) : undefined
             }
@@ -145,7 +145,7 @@ export function DrainPreview({ status, ...choice }: DrainChoice & { readonly sta
         )}
         {own.length > 0 && <OverrideList status={status} overrides={own} />}
       </MainMessage>
-      <div class="wide cols">
+      <div class="wide cols" style={affected.length === 0 ? { display: 'none' } : {}}>
         <div class="stack">
           <AffectedServices
             {...{ site, affected, detours }}
@@ -171,7 +171,7 @@ export function DrainPreview({ status, ...choice }: DrainChoice & { readonly sta
             <MapNote status={status} clients={clients}>
               {clients
                 ? 'Strong colours: rerouted clients, in the colour of their new site. Pale: unchanged.'
-                : (error ?? 'Loading the map …')}
+                : (failure ?? 'Loading the map …')}
             </MapNote>
           </section>
           {hours.some((full) => full !== undefined) && (

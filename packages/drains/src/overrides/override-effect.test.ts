@@ -11,7 +11,10 @@ const BOTH = { pools: { fra: FRA, iad: IAD } }
 const fencedTo = (sites) => ({ geo: { areas: { 'country:DE': { sites, fence: true }, default: [] } } })
 
 /** All services but `inner` are steered. `cells` are by site, and `loads` are those of `web`. */
-async function predict(services, { site = 'fra', action = 'drain', percent, cells = {}, loads = {} } = {}) {
+async function predict(
+  services,
+  { site = 'fra', action = 'drain', percent, booked = [], cells = {}, loads = {} } = {},
+) {
   const steered = Object.keys(services).filter((name) => name !== 'inner')
   const { configuration, geography } = await compileSettings({
     sites: Object.fromEntries(Object.entries(SITES).map(([name, at]) => [name, { at, capacity: 125 }])),
@@ -39,7 +42,7 @@ async function predict(services, { site = 'fra', action = 'drain', percent, cell
   const drained = { index: fleet.endpointIndex, nearby: [], checked: health }
   return {
     ...findOverrideScope(fleet, [own.target]),
-    ...predictLoss(fleet, own, drained, { overrides: [], booked: [] })(),
+    ...predictLoss(fleet, own, drained, { overrides: [], booked })(),
   }
 }
 
@@ -93,6 +96,16 @@ test.each([
     { web: BOTH },
     { percent: 75, cells: { fra: { ...UP, drain: { owner: 'platform', percent: 50 } } }, loads: { fra: 60, iad: 71 } },
     [expect.stringMatching(/^iad may lack room: its load could reach 101 of 100/)],
+  ],
+  [
+    'a small drain meets the booked drain of another site',
+    { web: { pools: THREE } },
+    {
+      percent: 5,
+      booked: [{ action: 'drain', target: { kind: 'site', site: 'sin' } }],
+      loads: { fra: 80, iad: 40, sin: 10 },
+    },
+    [],
   ],
   ['the load spills on', { web: { pools: THREE } }, { loads: { fra: 90, iad: 90 } }, []],
   [

@@ -60,12 +60,16 @@ export class OverrideMaker {
   }
 
   /** The override that a request asks for, and its scope. It checks no rights. Throws an ApiError. */
-  #read(asked: AskedOverride, caller: Caller | undefined): Pick<OverrideDraft, 'override' | 'effect' | 'notes'> {
+  #read(
+    asked: AskedOverride,
+    caller: Caller | undefined,
+    team?: string,
+  ): Pick<OverrideDraft, 'override' | 'effect' | 'notes'> {
     const { host, fleet } = this.#server
     const { action, reason = '', from, for: durationMs, share = 1, outage } = asked
     const createdAt = host.clock.wallMs()
     const expiresAt = durationMs === undefined ? asked.expires : (from ?? createdAt) + durationMs
-    const { target, warning } = resolveTarget(this.#server, asked.target, action === 'drain' ? caller?.team : undefined)
+    const { target, warning } = resolveTarget(this.#server, asked.target, team)
     const percent = Math.round(share * 100)
     const override: Override = {
       id: asked.dryRun ? host.chance.hex(5) : '',
@@ -92,7 +96,7 @@ export class OverrideMaker {
   /** Checks a request, and changes nothing. Throws an ApiError. */
   draft(asked: ParsedInput<'POST /api/v1/overrides'>, caller: Caller | undefined): OverrideDraft {
     const { served, fleet } = this.#server
-    const { override, effect, notes } = this.#read(asked, caller)
+    const { override, effect, notes } = this.#read(asked, caller, asked.action === 'drain' ? caller?.team : undefined)
     const { target, outage, createdAt, startsAt: from, expiresAt } = override
     const isGuessed = target.kind === 'team' && !asked.target.startsWith('team:')
     if (isGuessed && caller?.others?.some(({ team }) => team !== target.team))
@@ -113,18 +117,14 @@ export class OverrideMaker {
     return { override, effect, notes, isForDuration, lingerSeconds }
   }
 
-  /**
-   * The response to a dry run. It reads the state at once, and then waits for the preview and the proof of the guarantees. Neither can
-   * fail it, so neither keeps an operator from a drain.
-   */
-  async describe(draft: OverrideDraft, signal: AbortSignal): Promise<OverrideMadeBody> {
+  /** The response to a dry run. It reads the state at once, and then waits for the preview and the proof of the guarantees. */
+  async describe(draft: OverrideDraft, signal: AbortSignal, isMade = false): Promise<OverrideMadeBody> {
     const { override, effect, notes, lingerSeconds } = draft
     const replaced = findReplaced(override, this.#server.fleet.overrides.inForce)
     const opposed = warnOfPlatform(this.#server, override, effect)
+    const preview = previewOverride(this.#server, override, this.#queriesOf, isMade ? RESPONSE_MS : PREVIEW_MS, signal)
     const [{ stranded, detours, warnings }, broken] = await Promise.all([
-      previewOverride(this.#server, override, this.#queriesOf, RESPONSE_MS, signal).catch(
-        (error: Error): Outlook => ({ stranded: [], detours: [], warnings: [`no preview: ${error.message}`] }),
-      ),
+      isMade ? preview.catch(withoutPreview) : preview,
       // A deploy gives up redundancy on purpose, and dozens of pipelines would queue for the proof.
       override.deploy === undefined ? warnOfGuarantees(this.#server, override, signal) : [],
     ])
@@ -157,11 +157,14 @@ export class OverrideMaker {
     )
     const replaced = findReplaced(draft.override, fleet.overrides.inForce)
     if (first !== undefined && findReplaced(first, fleet.overrides.inForce).length === 0)
-      return { override: first, response: this.#respond(first, this.describe({ ...draft, override: first }, signal)) }
+      return {
+        override: first,
+        response: this.#respond(first, this.describe({ ...draft, override: first }, signal, true)),
+      }
     refuseOveruse(fleet.overrides, draft.override, replaced)
     const id = idOfNumber(this.#next[expiresAt === undefined ? 'lasting' : 'expiring']++)
     const override = { ...draft.override, id }
-    const described = this.describe({ ...draft, override }, signal)
+    const described = this.describe({ ...draft, override }, signal, true)
     // One change, so that no server has neither drain for a moment.
     const cleared = replaced.map((override) => ({ id: override.id, by: author, at: createdAt }))
     const isKept = fleet.change(fleet.overrides, { made: [override], cleared, isForDuration: draft.isForDuration })
@@ -178,6 +181,11 @@ export class OverrideMaker {
     const [body, reach] = await Promise.all([described, this.#reach.await(({ made }) => made.has(id)), isKept])
     return { ...body, warnings: [...body.warnings, ...warnOfDisk(this.#server)], ...reach }
   }
+}
+
+/** An override that has been made stands, whatever has become of its preview. */
+function withoutPreview(error: Error): Outlook {
+  return { stranded: [], detours: [], warnings: [`no preview: ${error.message}`] }
 }
 
 /** Reads the target of a request. For a `team`, a site stands for the team's pools there. Throws an ApiError. */

@@ -54,6 +54,12 @@ test.each([
   expect(server.fleet.overrides.inForce).toHaveLength(2)
 })
 
+test('anybody extends a partial drain, but only its author shortens it', async () => {
+  await drain({ share: 0.25, for: '1h', author: 'bob' })
+  expect((await drain({ share: 0.25, for: '10m', author: 'cem' })).json().replaced).toBeUndefined()
+  expect((await drain({ share: 0.25, for: '2h' })).json().replaced).toHaveLength(2)
+})
+
 test('the previews of a lower share show the clients that return, if the user may lower the drain', async () => {
   const { id } = (await drain({ author: '' })).json().override
   const preview = async () => (await api.get('/api/v1/overrides/preview?target=fra&action=drain&share=0.2')).json()

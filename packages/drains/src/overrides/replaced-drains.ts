@@ -17,11 +17,15 @@ export function findReplaced(made: Override, inForce: readonly Override[]): read
   return inForce.filter((other) => (differInShare(other, made) || getsAnotherEnd(other, made)) && mayEnd(other))
 }
 
-/** Whether a drain is asked for again with another end. It stays if the new one would end the announcement of an outage, or that of an alert. */
+/**
+ * Whether a drain is asked for again with another end. Only its author shortens it. The drain of an alert stays, and so does one that
+ * announces an outage which the new one lacks.
+ */
 function getsAnotherEnd(other: Override, made: Override): boolean {
+  const endOf = ({ expiresAt = Number.POSITIVE_INFINITY }: Override): number => expiresAt
   return (
     other.action === 'drain' &&
-    other.expiresAt !== made.expiresAt &&
+    (other.author === made.author ? endOf(other) !== endOf(made) : endOf(other) < endOf(made)) &&
     other.alerts === undefined &&
     formatOverrideTarget(other.target) === formatOverrideTarget(made.target) &&
     (other.outage ?? []).every((service) => made.outage?.includes(service))

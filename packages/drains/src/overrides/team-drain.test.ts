@@ -28,6 +28,11 @@ test("no drain of a team sends its clients to the platform's drain, as long as t
   expect(await answered()).toEqual([FRA])
 })
 
+test('the preview of a site is about all its services, also for the token of a team', async () => {
+  const ask = async (as) => (await send(as, 'GET /overrides/preview?target=fra&action=drain')).affected
+  expect(await ask('ci')).toEqual(await ask('own'))
+})
+
 test.each([
   ['ci', 0, IAD],
   ['own', 1, FRA],

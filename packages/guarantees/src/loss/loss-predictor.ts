@@ -202,16 +202,13 @@ export class LossPredictor {
     loss: Loss,
     sites: PredictedConfiguration['sites'] = this.#configuration.sites,
   ): Pick<LossPrediction, 'overloads' | 'possibleOverload'> {
-    const { rows, share = 1 } = loss
-    const partOf = (all: readonly Flow[], part: number): readonly Flow[] =>
-      part === 0 ? [] : all.map((flow) => ({ ...flow, load: flow.load * part }))
-    const flows =
-      rows === undefined
-        ? this.flows
-        : [
-            ...partOf(listFlows(this.index, this.loads, this.#state.health, loss), share),
-            ...partOf(this.flows, 1 - share),
-          ]
+    const { rows, partial } = loss
+    const flowsOf = (lost: ReadonlySet<number>, part: number): readonly Flow[] => {
+      const all = part === 0 ? [] : listFlows(this.index, this.loads, this.#state.health, { ...loss, rows: lost })
+      return all.map((flow) => ({ ...flow, load: flow.load * part }))
+    }
+    const { rows: spared = new Set<number>(), share = 1 } = partial ?? {}
+    const flows = rows ? [...flowsOf(rows, share), ...flowsOf(rows.difference(spared), 1 - share)] : this.flows
     const excessOf = (all: readonly Overload[]): number => all.reduce((sum, { load, limit }) => sum + load - limit, 0)
     const overloads = findOverloads(flows, sites, loss.sites)
     if (overloads.length === 0) return { overloads, possibleOverload: findPossibleOverload(flows, sites, loss.sites) }

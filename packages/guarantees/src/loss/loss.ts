@@ -10,8 +10,8 @@ export interface Loss {
   readonly sites: readonly number[]
   /** Further endpoints, by their rows in the health table. */
   readonly rows?: ReadonlySet<number>
-  /** The part of the load of `rows` that leaves them, 0 to 1; default: all. */
-  readonly share?: number
+  /** Some of `rows` may lose only a share of their load, 0 to 1. */
+  readonly partial?: { readonly rows: ReadonlySet<number>; readonly share: number }
   /** Endpoints at these sites that go on working. */
   readonly spared?: ReadonlySet<number>
 }

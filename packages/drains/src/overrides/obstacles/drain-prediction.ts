@@ -47,7 +47,7 @@ export class DrainPrediction {
   /** The healthy endpoints that neither wait in reserve nor fail by themselves. Only their load can refuse a deploy (T7). */
   readonly #serving: readonly Endpoint[]
   /** The part of the target's present load that moves. A partial drain in force has moved some already. */
-  readonly #share: number
+  readonly #partial: { readonly rows: ReadonlySet<number>; readonly share: number }
   #loss: LossPrediction | undefined
 
   constructor(
@@ -64,14 +64,14 @@ export class DrainPrediction {
     this.#target = target
     this.#how = how
     this.#applied = new Set(fleet.overrides.inForce.map(({ id }) => id))
-    this.#healthy = [target, ...alsoDrained]
-      .flatMap((drained) => this.#match(drained))
-      .filter(({ index }) => isHealthy(healthOf(copied, index)))
-    const moved = this.#healthy.reduce(
+    const drained = this.#match(target).filter(({ index }) => isHealthy(healthOf(copied, index)))
+    const moved = drained.reduce(
       (least, { index }) => Math.min(least, partialDrainPercent(healthOf(state.health, index))),
       99,
     )
-    this.#share = alsoDrained.length > 0 ? 1 : Math.max(0, (percent - moved) / (100 - moved))
+    this.#partial = { rows: rowsOf(drained), share: Math.max(0, (percent - moved) / (100 - moved)) }
+    const booked = alsoDrained.flatMap((other) => this.#match(other))
+    this.#healthy = [...drained, ...booked.filter(({ index }) => isHealthy(healthOf(copied, index)))]
     const failing = new Set(fleet.verdicts.unreliable.pools.map(({ members }) => poolOfId(members[0]!.id)))
     this.#serving = this.#healthy.filter(
       (endpoint) => !isInReserve(fleet, endpoint) && !failsByItself(fleet, endpoint, failing),
@@ -83,7 +83,7 @@ export class DrainPrediction {
   }
 
   get loss(): LossPrediction {
-    const loss = { how: this.#how, sites: [], rows: rowsOf(this.#healthy), share: this.#share }
+    const loss = { how: this.#how, sites: [], rows: rowsOf(this.#healthy), partial: this.#partial }
     this.#loss ??= new LossPredictor(this.#configuration, this.#state).predict(loss)
     return this.#loss
   }
@@ -122,7 +122,7 @@ export class DrainPrediction {
     const health = copyHealth(state.health)
     for (const { index } of gone) if (!rows.has(index)) setHealth(health, index, withFullDrain(healthOf(health, index)))
     const predictor = new LossPredictor(configuration, { ...state, health })
-    return predictor.exceedCapacity({ how: this.#how, sites: [], rows, share: this.#share })
+    return predictor.exceedCapacity({ how: this.#how, sites: [], rows, partial: this.#partial })
   }
 
   #match(target: OverrideTarget): readonly Endpoint[] {

@@ -117,6 +117,16 @@ test('a preview ends when its drain does, and sees what the end of another drain
   ])
 })
 
+test('a booking that harms more clients than the drain does at first is named', async () => {
+  await report(Verdict.up, Verdict.up)
+  await drain('api/iad 10')
+  await drain('iad', { from: '2099-01-04T02:00Z', for: '4h' })
+  expect(await warningsOf('api/fra', 'api')).toEqual([
+    '10 % of the clients of api stay at fra',
+    expect.stringMatching(/^from 2099-01-04T02:00Z, .* Then all clients of api stay at fra$/),
+  ])
+})
+
 test('a drain is made although its preview fails', async () => {
   jest.spyOn(TrafficMeter.prototype, 'byClass').mockImplementation(() => {
     throw new Error('broken')
@@ -131,6 +141,7 @@ test('a drain is in force before its preview is computed, and a preview that tak
     status: 422,
     detail: expect.stringContaining('more than 60 s'),
   })
+  expect((await drain('fra', { dryRun: true })).status).toBe(422)
   expect((await drain('fra')).warnings).toEqual([expect.stringMatching(/^no preview: .* more than 5 s/)])
   skipMs = 0
   const seen = []

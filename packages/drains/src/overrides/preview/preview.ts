@@ -53,7 +53,7 @@ export async function previewOverride(
   const slice = new TimeSlice(clock, signal)
   const endsAt = clock.monotonicMs() + limitMs
   await slice.next()
-  const detours = new Map<string, DetourBody>()
+  const detours: DetourBody[] = []
   const stranded = new Set<string>()
   const told = new Set<string>()
   const warnings: string[] = []
@@ -67,9 +67,8 @@ export async function previewOverride(
         throw new ApiError(422, `it takes more than ${limitMs / 1000} s; preview one service, or a shorter time`)
       found.push(...findDetours({ target, percent: percentOf(own), before, after }, service, queriesOf(service.name)))
     }
-    const news = found.filter((detour) => !detours.has(keyOf(detour)))
-    for (const detour of news)
-      detours.set(keyOf(detour), i === 0 ? detour : { ...detour, from: formatTime(period.fromMs) })
+    const news = found.filter((detour) => !detours.some((earlier) => includes(earlier, detour)))
+    detours.push(...news.map((detour) => (i === 0 ? detour : { ...detour, from: formatTime(period.fromMs) })))
     const loss = losses[i]?.()
     for (const service of loss?.stranded ?? []) stranded.add(service)
     const sharing = action === 'drain' ? findSharing(own.target, target, after).map(({ message }) => message) : []
@@ -87,14 +86,16 @@ export async function previewOverride(
       warnings.push(`still in force, and the larger share applies: ${describeWithOwner(other)}`)
   return {
     stranded: [...stranded],
-    detours: [...detours.values()],
+    detours,
     warnings,
     ...(replaced.length > 0 && { replaced: replaced.map(toOverrideBody) }),
   }
 }
 
-function keyOf({ service, family, kind }: DetourBody): string {
-  return `${service} ${family} ${kind}`
+/** Whether a detour tells all that a later one would. */
+function includes(earlier: DetourBody, { service, family, kind, sites, share = 0 }: DetourBody): boolean {
+  const isAlike = earlier.service === service && earlier.family === family && earlier.kind === kind
+  return isAlike && share <= (earlier.share ?? 0) && sites.every((site) => earlier.sites.includes(site))
 }
 
 /** Names the time and the bookings behind the warnings of a period. The overrides in force are in the status for all to see. */
