@@ -280,13 +280,14 @@ describe('the dashboard of twelve services at six sites, when Frankfurt is lost 
   })
 
   test('drains a share of a failed site and then all of it, both without an end', async () => {
-    const drain = async (percent?: string): Promise<void> => {
-      await page.getByRole('button', { name: /^Drain all 12 services at Frankfurt.* …/ }).click()
+    const drain = async (verb: string, percent?: string): Promise<void> => {
+      const title = `${verb} all 12 services at Frankfurt am Main`
+      await page.getByRole('button', { name: new RegExp(`^${title}.* …`) }).click()
       await page.getByLabel('Reason').fill('fire')
       if (percent !== undefined) await page.getByLabel('Share').fill(percent)
       await page.getByText('Affects 12 endpoints').waitFor()
       await keepPicture(page, 'outage-dialog')
-      await button('Drain all 12 services at Frankfurt am Main').click()
+      await button(title).click()
     }
     const untilShare = (share?: number) =>
       eventually(
@@ -296,13 +297,13 @@ describe('the dashboard of twelve services at six sites, when Frankfurt is lost 
     await open('now')
     await page.getByRole('link', { name: 'drained', exact: true }).click()
     await untilHeading(page, 'a drain keeps clients away when it returns.')
-    await drain('29')
+    await drain('Drain', '29')
     await page.getByLabel('Token').fill(iad.read('state/token').trim())
     await page.getByLabel('Token').press('Enter')
     expect(await untilShare(0.29)).toMatchObject([{ target: 'site:fra', expiresAt: null }])
     await untilHeading(page, /is drained for 29 %|^Do not shut/)
     await page.getByLabel('Clients to move, in %', { exact: true }).fill('100')
-    await drain()
+    await drain('Change the drain of')
     expect(await untilShare(undefined)).toMatchObject([{ target: 'site:fra', expiresAt: null }])
   })
 })
