@@ -21,7 +21,9 @@ export function errorsOf({ errors, firstFailureAt, cachesExpireAt, upAt }: Incid
 /** When the last cached answers with the site expire while it is down, in epoch milliseconds. After a recovery they do no harm. */
 export function expiriesOf(incident: IncidentBody): readonly number[] {
   const outages = outagesOf(incident)
-  return errorsOf(incident).flatMap(({ to: at }) => (outages.some(({ from, to }) => from < at && at < to) ? at : []))
+  // Errors also end when a service that could not leave the site recovers.
+  const ends = errorsOf(incident).flatMap(({ to }) => (to <= Date.parse(incident.cachesExpireAt) ? to : []))
+  return ends.filter((at) => outages.some(({ from, to }) => from < at && at < to))
 }
 
 function readSpans(periods: NonNullable<IncidentBody['errors']>, upAt: string | null): readonly IncidentTimeSpan[] {

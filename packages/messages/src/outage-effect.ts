@@ -9,8 +9,8 @@ type Span = readonly [from: number, to: number]
 /** For how long one outage let new connections of a service fail. */
 export interface OutageEffect extends DurationBounds {
   readonly service: string
-  /** Whether the site left the answers, and the service had a healthy one all the time. */
-  readonly isFailover: boolean
+  /** `stuck` if the service had no healthy site for some time. Otherwise the site left the answers, or was `kept` in them. */
+  readonly course: 'moved' | 'kept' | 'stuck'
 }
 
 /**
@@ -27,11 +27,11 @@ export function effectOf({ service, unserved }: Service, outage: Outage, now: st
   const lasted = (spanOf: typeof outerSpan, more: readonly Span[]): number =>
     coveredMs(spanOf(outage, end), [...more, ...stranded.map((period) => spanOf(period, now))])
   const [least, most] = [lasted(innerSpan, cached), lasted(outerSpan, cached)]
-  const isFailover = left !== null && lasted(outerSpan, []) === 0
+  const course = lasted(outerSpan, []) > 0 ? 'stuck' : left === null ? 'kept' : 'moved'
   const middle = (least + most) / 2
-  const told = isFailover ? [] : unserved.map(({ began, ended }) => timeBetween(began, ended ?? now))
+  const told = course === 'moved' ? [] : unserved.map(({ began, ended }) => timeBetween(began, ended ?? now))
   const isTold = told.some((bounds) => bounds.least <= middle && middle <= bounds.most)
-  return most === 0 || isTold ? undefined : { service, isFailover, least, most }
+  return most === 0 || isTold ? undefined : { service, course, least, most }
 }
 
 function outerSpan({ began, ended }: Pick<Outage, 'began' | 'ended'>, now: string): Span {

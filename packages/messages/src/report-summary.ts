@@ -71,11 +71,12 @@ function failed({ services, now }: IncidentReportBody): readonly string[] {
   // Where the site was only a standby, no answer named it and no client moved.
   const used = services.filter((row) => row.answers !== 0 || row.moved?.moved.length !== 0 || row.unserved.length > 0)
   const effects = used.flatMap((row) => row.outages.flatMap((outage) => effectOf(row, outage, now) ?? []))
-  const { moved, stuck } = Object.groupBy(effects, ({ isFailover }) => (isFailover ? 'moved' : 'stuck'))
+  const { moved, kept, stuck } = Object.groupBy(effects, ({ course }) => course)
   const again = services.filter(({ outages }) => outages.length > 1)
   return [
     stuck &&
       `DNS ran out of healthy sites for ${nameServices(stuck)}. In all, new connections could fail for ${formatEffects(stuck)}.`,
+    kept && `DNS kept the site for ${nameServices(kept)}. New connections could fail for ${formatEffects(kept)}.`,
     moved &&
       `DNS failed over for ${nameServices(moved)}. New connections of rerouted clients could fail for ${formatEffects(moved)}.`,
     again.length > 0 && `The site failed more than once for ${nameServices(again)}.`,

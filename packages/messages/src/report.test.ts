@@ -87,6 +87,11 @@ test('a site that returns to the answers has not failed over, and has one figure
   expect(effectsOf(returnedAt(120, { gaps }))[1]).toContain('could fail for 96 s to 111 s.')
 })
 
+test('a site that stays in the answers beside a healthy one, as before a manual failover, has not run out of sites', () => {
+  const { services } = returnedAt(1)
+  expect(effectsOf({ services: [{ ...services[0], unserved: [] }] })[1]).toMatch(/^DNS kept the site for api\. /)
+})
+
 test('sites that fail together have only the time without a healthy address, even if one left the answers', () => {
   for (const report of [returnedAt(1), returnedAt(1, { left: within(9, 9), cachesExpireAt: second(19) })]) {
     expect(effectsOf(report).join(' ')).not.toMatch(/failed over|could fail/)

@@ -37,6 +37,23 @@ test('an outage keeps each time in which no cache had the site before it returne
   ])
 })
 
+test('a pool that stays in the answers stops failing clients when some endpoints are up, until it is down again', () => {
+  const pool = { reach: 1, usualReach: 1, ttlMs: 4 }
+  const steps = [
+    [10, pool],
+    [40, { ...pool, failure: 'partial' }],
+  ]
+  expect(play(...steps).outages).toMatchObject([{ keptAt: undefined, keptUntil: 44 }])
+  expect(play(...steps, [90, pool]).outages).toMatchObject([
+    { keptAt: 90, keptUntil: undefined, gaps: [{ from: 44, to: 90 }] },
+  ])
+})
+
+test('a standby that comes into the answers while it is down was in no cache since its failure', () => {
+  const standby = { usualReach: 0, hasDead: true, ttlMs: 0 }
+  expect(play([10, standby], [30, { ...standby, reach: 1 }]).outages[0].gaps).toEqual([{ from: 5, to: 30 }])
+})
+
 test('an outage takes the reason of another place when that arrives, and keeps it', () => {
   const reasons = ['seen by iad/ns2', 'status 503', 'timeout'].map((reason, i) => [
     10,

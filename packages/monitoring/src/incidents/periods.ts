@@ -39,6 +39,8 @@ export interface PoolOutage extends IncidentPeriod, Cause {
   readonly leftAt?: number | undefined
   /** Present while some clients get the pool although it is down: since when. */
   readonly keptAt?: number | undefined
+  /** Present if that has ended because some of its endpoints are up again: when the last answer with dead ones expires. */
+  readonly keptUntil?: number | undefined
   /** The times in which no cache had the pool before it returned to the answers, oldest first. */
   readonly gaps?: readonly { readonly from: number; readonly to: number }[]
   /** Whether no client would get the pool even if it were up, as with a standby. */
@@ -158,14 +160,19 @@ function followOutages(
 /** A pool that is down returns to the answers when clients have no better one. One with endpoints up returns with these, and harms nobody. */
 function followAnswers(outage: PoolOutage, pool: PoolHarm, at: number): PoolOutage {
   const { reach, ttlMs, failure } = pool
-  const keptAt = reach === 0 ? undefined : (outage.keptAt ?? (failure === 'down' ? at : undefined))
-  const known = keptAt === outage.keptAt ? outage : { ...outage, keptAt }
+  const isKept = reach > 0 && failure === 'down'
+  const isMended = reach > 0 && !isKept && outage.keptAt !== undefined
+  const keptAt = isKept ? (outage.keptAt ?? at) : undefined
+  const keptUntil = isKept ? undefined : isMended ? at + ttlMs : outage.keptUntil
+  const from =
+    outage.keptUntil ??
+    (wasCached(outage) ? (outage.leftAt ?? at) + outage.ttlMs : (outage.began.earliest ?? outage.began.latest! - 1))
+  const isBack = isKept && (outage.reach === 0 || outage.keptUntil !== undefined) && from < at
+  const gaps = isBack && { gaps: [...(outage.gaps ?? []), { from, to: at }].slice(-PERIODS_MAX) }
+  const known = keptAt === outage.keptAt ? outage : { ...outage, keptAt, keptUntil, ...gaps }
   if (reach < outage.reach) return { ...known, reach, leftAt: at, ttlMs }
-  if (reach === outage.reach || failure !== 'down') return known
-  const from = wasCached(outage) ? (outage.leftAt ?? at) + outage.ttlMs : 0
-  const gaps = [...(outage.gaps ?? []), ...(outage.reach === 0 && from < at ? [{ from, to: at }] : [])]
-  const back = reach >= pool.usualReach && { leftAt: undefined }
-  return { ...known, reach, gaps: gaps.slice(-PERIODS_MAX), isIdle: undefined, ...back }
+  if (reach === outage.reach || !isKept) return known
+  return { ...known, reach, isIdle: undefined, ...(reach >= pool.usualReach && { leftAt: undefined }) }
 }
 
 function beginOutage({ began, cause, usualReach, hasDead, ttlMs }: PoolHarm, seenAt: number): PoolOutage {

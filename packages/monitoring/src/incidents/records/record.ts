@@ -80,6 +80,7 @@ const outage = period.extend({
   reach: z.number(),
   leftAt: time.optional(),
   keptAt: time.optional(),
+  keptUntil: time.optional(),
   gaps: z.array(z.object({ from: time, to: time })).optional(),
   isUnreliable: z.boolean().optional(),
   isIdle: z.boolean().optional(),

@@ -127,14 +127,19 @@ function toOutageBody(period: JoinedPeriod<PoolOutage>): ServiceReport['outages'
   const left = leftOf(seen)
   const ttlMs = maxOf(seen.map((outage) => outage.ttlMs))
   // Servers give the same answers, so the record that reaches furthest stands for all.
-  const { keptAt, gaps = [] } = seen.reduce((best, own) => (own.recordedUntil >= best.recordedUntil ? own : best))
+  const {
+    keptAt,
+    keptUntil = 0,
+    gaps = [],
+  } = seen.reduce((best, own) => (own.recordedUntil >= best.recordedUntil ? own : best))
+  const expiry = Math.max(keptUntil, left && seen.some(wasCached) ? left.latest! + ttlMs : 0)
   return {
     ...toPeriodBody(period),
     isPartial: seen.every(({ isPartial }) => isPartial),
     left: left && toBoundsBody(left),
     ...(keptAt !== undefined && { keptAt: formatTime(keptAt) }),
     ...(gaps.length > 0 && { gaps: gaps.map(({ from, to }) => ({ from: formatTime(from), to: formatTime(to) })) }),
-    cachesExpireAt: left && seen.some(wasCached) ? formatTime(left.latest! + ttlMs) : null,
+    cachesExpireAt: expiry > 0 ? formatTime(expiry) : null,
   }
 }
 
