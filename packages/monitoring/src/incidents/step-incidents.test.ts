@@ -213,6 +213,24 @@ test('moves that are computed only after a short outage belong to it, unless the
   expect([destinationsOf(after(-1)), destinationsOf(after(8))]).toEqual([undefined, undefined])
 })
 
+test('a site that fails while the moves are computed is not called down for the time before', () => {
+  const down = (site, at) =>
+    pool(site, 'web', { failure: 'down', began: { earliest: at, latest: at }, reach: 0, unserved: [] })
+  const weighted = { by: 'networks', units: 9, moves: [{ from: 'fra', to: 'iad', share: 1 }] }
+  const movedAt = (at: number) =>
+    play([
+      [0, { avoided: [down('fra', T)] }],
+      [
+        22,
+        { avoided: [down('fra', T), down('iad', after(20))], moves: new Map([['web', { at, moves: [], weighted }]]) },
+      ],
+    ]).find(({ site }) => site === 'fra')!.services[0]!.destinations![0]!.moved
+  expect([movedAt(after(1)), movedAt(after(21))]).toEqual([
+    [{ to: 'iad', share: 1 }],
+    [{ to: 'iad', share: 1, isDown: true }],
+  ])
+})
+
 test('a step without a change returns the same list', () => {
   const known = play([[0, FRA]])
   const servers = [{ server: SELF, answersChangedAt: after(2) }]

@@ -132,7 +132,7 @@ function goOn(incident: Incident, pools: readonly AvoidedPool[], inputs: Inciden
     return { service, moved: undefined, ...late, ...(isPartial && { partialUntil: null }) }
   })
   const down = inputs.moves.size === 0 ? [] : inputs.avoided.filter(({ failure }) => failure === 'down')
-  const dead = new Set(down.map(({ service, site }) => `${service}/${site}`))
+  const dead = new Map(down.map(({ service, site, began }) => [`${service}/${site}`, began.latest ?? 0]))
   const follow = (hurt: HurtService): HurtService => {
     const pool = poolOf.get(hurt.service)
     const next = followService(hurt, incident.site, pool, inputs)
@@ -241,17 +241,17 @@ function addLateMoves(incident: Incident, moves: IncidentInputs['moves']): Incid
   const services = incident.services.map((hurt) => {
     const endedAt = hurt.outages?.at(-1)?.ended?.latest ?? 0
     const isLate = hurt.moved === undefined && (moves.get(hurt.service)?.at ?? Infinity) < endedAt
-    return isLate ? endMoves(followMoves(hurt, incident.site, moves, new Set()), endedAt) : hurt
+    return isLate ? endMoves(followMoves(hurt, incident.site, moves, new Map()), endedAt) : hurt
   })
   return changed(incident, { ...incident, services })
 }
 
-/** `dead` has the pools without an endpoint up, as `service/site`. */
+/** `dead` has the pools without an endpoint up, as `service/site`, with the time of their failure. A slow computation may be older than that. */
 function followMoves(
   known: HurtService,
   site: string,
   moves: IncidentInputs['moves'],
-  dead: ReadonlySet<string>,
+  dead: ReadonlyMap<string, number>,
 ): HurtService {
   const present = moves.get(known.service)
   if (present === undefined || present.at < (known.outages?.[0]?.seenAt ?? 0)) return known
@@ -260,7 +260,7 @@ function followMoves(
   const { by, units } = present.weighted
   const weighted = { by, units, moved: leaving(present.weighted.moves) }
   const moved = weighted.moved.map((move) =>
-    dead.has(`${known.service}/${move.to}`) ? { ...move, isDown: true as const } : move,
+    (dead.get(`${known.service}/${move.to}`) ?? Infinity) <= present.at ? { ...move, isDown: true as const } : move,
   )
   // The first computation may have waited for those of other services.
   const from = (known.moved === undefined && known.outages?.[0]?.seenAt) || present.at
