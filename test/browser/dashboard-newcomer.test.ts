@@ -64,6 +64,8 @@ test('the sign-in page leads to the line of the log that names the token, and sh
   await page.getByLabel('Token').fill(token)
   await page.getByLabel('Token').press('Enter')
   await page.getByRole('button', { name: 'Sign out' }).waitFor()
+  await page.locator('section', { hasText: 'Recent events', hasNotText: 'Loading' }).waitFor()
+  expect(await page.getByText('Authorization: Bearer').count()).toBe(0)
 })
 
 describe('after the sign-in', () => {

@@ -130,7 +130,8 @@ describe('the dashboard of two servers, when both sites fail in turn during a dr
       )
       expect(text).not.toMatch(/DNS failed over|unknown/)
       expect(await textOf(section('Actions'))).toMatch(/drain.*api\/fra.*work/)
-      tables.push(await textOf(section('Services').locator('table')))
+      // Caches may expire between the two looks.
+      tables.push((await textOf(section('Services').locator('table'))).replaceAll('due ', ''))
     }
     expect(tables[1]).toBe(tables[0])
     await lookAt('report')

@@ -161,6 +161,15 @@ test('the page lowers and extends a full drain without a gap, and the focus stay
   expect(await listDrains()).toMatchObject([{ share: 0.2, expiresAt: extended.expiresAt }])
 })
 
+test('the page says that the full drain of another author stays beside a lower one', async () => {
+  await drain('api/iad', '--author', 'bob')
+  await open('drain?site=iad&service=api&share=30', 'Draining 30 % of api at iad moves no traffic.')
+  expect(await page.getByText('keeps its other clients').count()).toBe(0)
+  await page.getByRole('button', { name: /^Drain api/ }).click()
+  await page.getByText('The drain by bob stays in force beside this one.').waitFor()
+  await page.keyboard.press('Escape')
+})
+
 test.each([
   ['fails', (route) => route.fulfill({ status: 500, json: { detail: 'broken' } }), 'No preview: broken.'],
   ['never comes', () => {}, 'Calculating which clients move'],

@@ -113,6 +113,12 @@ test('IPv6 has a sentence of its own if more of its clients are harmed', () => {
   expect(judged([], moved, { preview: { detours } }).heading).toContain(', and all IPv6 clients of api stay at fra.')
 })
 
+test('a partial drain says only once that its site must stay on, and not at all if it moves nobody', () => {
+  const preview = { detours: [detour('stays', { sites: ['fra'] })] }
+  expect(judged([], moved, { percent: 50, preview }).lead).not.toContain('Do not shut')
+  expect(judged([], {}, { percent: 30 })).toMatchObject({ heading: 'Draining 30 % of fra moves no traffic.', lead: '' })
+})
+
 test('a lower share is told as a return', () => {
   expect(judged([], { moved: 0.3, moves: [{ from: 'iad', to: 'fra', share: 0.3 }] }, { percent: 20 }).heading).toBe(
     'Lowering the drain of fra to 20 % sends 30 % of recent queries back to fra.',

@@ -42,11 +42,7 @@ export function drainHeadline(outlook: DrainOutlook): DrainHeadline {
     describeHarm(outlook, joinDetours(now.filter((detour) => detour.kind === kind))),
   )
   const full = team === undefined && clients !== undefined ? findOverfilled(clients.loads) : undefined
-  const [heading, ...lead] = [
-    ...describeMissing(outlook),
-    ...harms,
-    ...describeMoves(outlook, full, preview !== undefined && now.length === 0),
-  ]
+  const [heading, ...lead] = [...describeMissing(outlook), ...harms, ...describeMoves(outlook, full, preview && now)]
   return { heading: heading!, lead: lead.join(' '), isRisky: detours.length > 0 || full !== undefined }
 }
 
@@ -100,11 +96,16 @@ function describeHarm({ site, sites }: DrainOutlook, detours: readonly DetourBod
   return kind === 'drained' ? [...sentences, `Keep ${others} running, or end one of the drains.`] : sentences
 }
 
-function describeMoves(outlook: DrainOutlook, full: Overfilled | undefined, isHarmless: boolean): string[] {
+function describeMoves(
+  outlook: DrainOutlook,
+  full: Overfilled | undefined,
+  now: readonly DetourBody[] | undefined,
+): string[] {
   const { site, sites, clients, team, percent = 100, isInForce = clients?.isInForce } = outlook
   const titleOf = titlesOf(sites)
   const name = drainedName(outlook)
-  const keeps = percent < 100 ? [`Do not shut ${titleOf(site)} down: it keeps its other clients.`] : []
+  const isKept = percent < 100 && !now?.some(({ kind }) => kind === 'stays')
+  const keeps = isKept ? [`Do not shut ${titleOf(site)} down: it keeps its other clients.`] : []
   const where = outlook.missing?.length ? ' on this server' : ''
   const state = isInForce
     ? `${name} is drained${percent < 100 ? ` for ${percent} %` : ''}${where}.`
@@ -122,7 +123,9 @@ function describeMoves(outlook: DrainOutlook, full: Overfilled | undefined, isHa
     return [over, ...(moved === undefined ? [] : [`It would send ${moved}.`]), ...keeps]
   }
   const heading = moved === undefined ? `${draining} moves no traffic.` : `${draining} sends ${moved}.`
-  return [heading, ...(isHarmless && percent === 100 && moved !== undefined ? [MOVING] : keeps)]
+  // A drain that moves nobody may stand beside a larger one.
+  if (moved === undefined) return [heading]
+  return [heading, ...(now?.length === 0 && percent === 100 ? [MOVING] : keeps)]
 }
 
 const MOVING = 'New connections go elsewhere once cached answers expire. Connected clients stay.'

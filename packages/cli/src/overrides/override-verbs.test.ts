@@ -84,3 +84,19 @@ test('override list names a server that lacks the end of a drain', async () => {
   await withSurroundings(given, () => listOverrides({ api: 'http://127.0.0.1:1' }))
   expect(captured.stderr).toContain('The end of the drain of fra has not reached iad/ns2.')
 })
+
+test.each([
+  [{ share: 0.5, expiresAt: null }, 'this one has none'],
+  [{ expiresAt: '2099-01-01T05:00:00Z' }, 'this one moves all'],
+])('the drain %j warns of what it drops from the one that it replaces', async (made, warning) => {
+  const override = { action: 'drain', kind: 'pool', target: 'web/fra' }
+  jest.spyOn(ControlClient.prototype, 'send').mockResolvedValue({
+    override: { ...override, ...made },
+    replaced: [{ ...override, share: 0.25, expiresAt: '2099-01-01T03:00:00Z' }],
+    affected: { endpoints: [], services: [] },
+    warnings: [],
+  })
+  const [given, captured] = capture()
+  await withSurroundings(given, () => drain({ api: 'http://127.0.0.1:1', target: 'web/fra', dryRun: true }))
+  expect(captured.stderr.trim().split('\n')).toEqual([expect.stringContaining(warning)])
+})

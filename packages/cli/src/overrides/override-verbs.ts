@@ -154,6 +154,11 @@ function printEffect(effect: OverrideMadeBody, dryRun: boolean): void {
   print(`${dryRun ? 'would set' : 'set'}: ${formatAction(override)} ${override.target}${from} ${until}`)
   if (override.outage) print(`announced outage, which pages nobody: ${override.outage.join(', ')}`)
   for (const earlier of replaced) print(`${dryRun ? 'would replace' : 'replaced'}: ${describeOverrideBody(earlier)}`)
+  // Each command states the whole drain, so one that names only the new end or share also changes the other.
+  if (expiresAt === null && replaced.some((earlier) => earlier.expiresAt !== null))
+    printNote('warning: the earlier drain had an end, and this one has none: add --for to give it one')
+  if (expiresAt !== null && isFullDrain(override) && !replaced.every(isFullDrain))
+    printNote('warning: the earlier drain moved a share of the clients, and this one moves all: add --share to keep it')
   const endpoints = affected.endpoints.length
   const services = affected.services.length
   const list = endpoints === 0 ? '' : `: ${formatFirst(affected.endpoints, ENDPOINTS_SHOWN)}`

@@ -70,6 +70,8 @@ export function useOwnSession(): Session {
       access: known?.role !== null ? 'open' : ended === null ? 'none' : 'ended',
       refresh,
       signIn: async (token) => {
+        // The map that index.html has preloaded was refused, and the browser would give that refusal to the first view.
+        if (known?.role === null) await api.call('GET /api/v1/clients', {}).catch(() => {})
         const next = await api.call('POST /api/v1/session', {}, { token })
         // A question that is on its way has the old cookie.
         asking.current?.abort()

@@ -130,7 +130,9 @@ export function DrainPreview({ status, ...choice }: DrainChoice & { readonly sta
         {!isDrained && (
           <DrainActions
             {...request}
-            title={changed ? `Change the drain of ${name}` : `Drain ${name}`}
+            title={
+              changed && (preview === undefined || preview.replaced) ? `Change the drain of ${name}` : `Drain ${name}`
+            }
             isRisky={isRisky}
             isKnown={!isPending}
             fitsAt={

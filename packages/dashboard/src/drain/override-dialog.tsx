@@ -45,6 +45,7 @@ const SPANS: Readonly<Record<string, string>> = {
   '2h': 'after 2 hours',
   '8h': 'after 8 hours',
   '1d': 'after a day',
+  '7d': 'after a week',
   '': 'never',
 }
 /** The choice that keeps the end of the changed drain. */
@@ -115,6 +116,11 @@ function OverrideDialog({ onClose, ...options }: OverrideOptions & { readonly on
           It replaces the drain by {drain.author} without a gap: {drain.reason}
         </p>
       ))}
+      {changed && effect && !effect.replaced && (
+        <p class="harm">
+          The drain by {changed.author} stays in force beside this one. End it afterwards, which leaves no gap.
+        </p>
+      )}
       <Warnings texts={effect?.warnings ?? []} class="harm" />
       <form class="form" onSubmit={send}>
         <label>

@@ -113,7 +113,7 @@ test('a preview ends when its drain does, and sees what the end of another drain
   expect(await warningsOf('api/fra', 'api', { expires: '2099-01-04T02:01Z' })).toHaveLength(1)
   await drain('shop/sin', { expires: '2098-01-01T00:00Z' })
   expect(await warningsOf('shop/fra', 'shop', { expires: '2098-01-02T00:00Z' })).toEqual([
-    'from 2098-01-01T00:00Z, another override has ended. Then all clients of shop lose their IPv6 address',
+    'from 2098-01-01T00:00Z, an earlier override ends. Then all clients of shop lose their IPv6 address',
   ])
 })
 

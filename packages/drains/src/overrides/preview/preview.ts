@@ -107,7 +107,7 @@ function inPeriod(
   if (warnings.length === 0 || (!isLater && booked.length === 0)) return warnings
   const cause =
     isRelief || booked.length === 0
-      ? 'another override has ended'
+      ? 'an earlier override ends'
       : `this overlaps the booked ${formatFirst(booked.map(describeWithOwner), 3)}`
   return [
     `from ${formatMinute(fromMs)}, ${cause}. Then ${warnings.slice(0, 5).join('; ')}${formatMore(warnings.length - 5)}`,
