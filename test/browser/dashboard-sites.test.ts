@@ -106,7 +106,7 @@ zones:
   test('shows the same load after a drain as simulate: that of all services, not only of the one on the map', async () => {
     await page.goto(`${server.api}/#drain?site=de`)
     await heading('Draining de would put jp 25 % over its limit.')
-    await page.getByText('A drain would send clients of 2 services to').waitFor()
+    await page.getByText('It would send clients of 2 services to').waitFor()
     const { output } = await server.verb('simulate', '--drain', 'de', '--json')
     const { loads } = JSON.parse(output) as SimulationBody
     await page.getByRole('button', { name: 'Show all 30 sites' }).click()
