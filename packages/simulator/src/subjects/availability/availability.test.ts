@@ -44,7 +44,8 @@ test('a server that was killed in an outage lists it as one loss, and its incide
 })
 
 test('the incident of an unreliable pool has the loss from before its clients left', async () => {
-  const history = { ...initFleet(1, 0), endMs: 300_000 }
+  // At 300 s the report waits for simulated time, which stands still while a judge waits.
+  const history = { ...initFleet(1, 0), endMs: 310_000 }
   const { pools } = addInitService(history, { policy: 'failover' })
   history.steps.push(grayStep(pools[0], { effect: 'errors', share: 0.4 }, 60_000))
   const responses = await responsesAfter(history, async (get) => {
