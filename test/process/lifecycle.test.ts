@@ -140,8 +140,8 @@ describe('a running server', () => {
     expect(code).toBe(0)
     // Frankfurt is already drained, so Ashburn is the last site.
     expect((JSON.parse(output.slice(output.indexOf('{'))) as { warnings: string[] }).warnings).toEqual([
-      expect.stringMatching(/clients of web stay at iad$/),
-      expect.stringMatching(/clients of web go to fra, which is drained$/),
+      'some clients of web go to fra, which is drained',
+      'some clients of web stay at iad',
     ])
     await server.verb('override', 'clear', 'fra')
     const alone = await server.verb('drain', 'iad', '--reason', 'x', '--dry-run')

@@ -41,9 +41,9 @@ function toCourseBody({ services, servers, downAt }: Incident): Pick<IncidentBod
 /** New connections fail while caches have a pool that is down. `changedAt` is when the last server changed its answers. */
 function listErrors({ outages = [], unserved = [] }: HurtService, changedAt: number): readonly Span[] {
   const cached = outages.flatMap((outage) => {
-    const { began, seenAt, leftAt = seenAt, keptAt, keptUntil = 0, ttlMs, gaps = [] } = outage
-    const expiry =
-      keptAt !== undefined ? Infinity : Math.max(keptUntil, wasCached(outage) ? Math.max(leftAt, changedAt) + ttlMs : 0)
+    const { began, seenAt, leftAt = seenAt, keptAt, keptUntil, ttlMs, gaps = [] } = outage
+    const leftUntil = wasCached(outage) ? Math.max(leftAt, changedAt) + ttlMs : 0
+    const expiry = keptUntil ?? (keptAt === undefined ? leftUntil : Infinity)
     return [began.latest!, ...gaps.map(({ to }) => to)]
       .map((from, i): Span => [from, Math.min(endOf(outage), gaps[i]?.from ?? expiry)])
       .filter(([from, to]) => from <= to)

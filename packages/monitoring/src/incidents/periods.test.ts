@@ -43,9 +43,9 @@ test('a pool that stays in the answers stops failing clients when some endpoints
     [10, pool],
     [40, { ...pool, failure: 'partial' }],
   ]
-  expect(play(...steps).outages).toMatchObject([{ keptAt: undefined, keptUntil: 44 }])
+  expect(play(...steps).outages).toMatchObject([{ keptAt: 10, keptUntil: 44 }])
   expect(play(...steps, [90, pool]).outages).toMatchObject([
-    { keptAt: 90, keptUntil: undefined, gaps: [{ from: 44, to: 90 }] },
+    { keptAt: 10, keptUntil: undefined, gaps: [{ from: 44, to: 90 }] },
   ])
 })
 

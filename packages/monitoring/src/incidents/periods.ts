@@ -39,7 +39,7 @@ export interface PoolOutage extends IncidentPeriod, Cause {
   readonly leftAt?: number | undefined
   /** Present while some clients get the pool although it is down: since when. */
   readonly keptAt?: number | undefined
-  /** Present if that has ended because some of its endpoints are up again: when the last answer with dead ones expires. */
+  /** Present if some endpoints of such a pool are up again: when the last answer with dead ones expires. */
   readonly keptUntil?: number | undefined
   /** The times in which no cache had the pool before it returned to the answers, oldest first. */
   readonly gaps?: readonly { readonly from: number; readonly to: number }[]
@@ -161,15 +161,15 @@ function followOutages(
 function followAnswers(outage: PoolOutage, pool: PoolHarm, at: number): PoolOutage {
   const { reach, ttlMs, failure } = pool
   const isKept = reach > 0 && failure === 'down'
-  const isMended = reach > 0 && !isKept && outage.keptAt !== undefined
-  const keptAt = isKept ? (outage.keptAt ?? at) : undefined
-  const keptUntil = isKept ? undefined : isMended ? at + ttlMs : outage.keptUntil
+  const keptAt = reach === 0 ? undefined : (outage.keptAt ?? (isKept ? at : undefined))
+  const keptUntil = isKept ? undefined : (outage.keptUntil ?? (keptAt === undefined ? undefined : at + ttlMs))
   const from =
     outage.keptUntil ??
     (wasCached(outage) ? (outage.leftAt ?? at) + outage.ttlMs : (outage.began.earliest ?? outage.began.latest! - 1))
   const isBack = isKept && (outage.reach === 0 || outage.keptUntil !== undefined) && from < at
   const gaps = isBack && { gaps: [...(outage.gaps ?? []), { from, to: at }].slice(-PERIODS_MAX) }
-  const known = keptAt === outage.keptAt ? outage : { ...outage, keptAt, keptUntil, ...gaps }
+  const isSame = keptAt === outage.keptAt && keptUntil === outage.keptUntil
+  const known = isSame ? outage : { ...outage, keptAt, keptUntil, ...gaps }
   if (reach < outage.reach) return { ...known, reach, leftAt: at, ttlMs }
   if (reach === outage.reach || !isKept) return known
   return { ...known, reach, isIdle: undefined, ...(reach >= pool.usualReach && { leftAt: undefined }) }
