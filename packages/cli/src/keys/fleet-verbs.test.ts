@@ -133,6 +133,24 @@ describe('windrose keys token', () => {
   })
 })
 
+test.each(['redis.conf', 'users.acl'])('windrose store acl shows the lines for a managed %s', async (name) => {
+  showAcl({ namespace: 'prod', agent: 'sin/probe', passwordFile: join(folder, 'password') })
+  const notes = jest.mocked(process.stderr.write).mock.calls.map(([text]) => text)
+  expect(notes.join('')).toContain('every replica')
+  const isAclFile = name === 'users.acl'
+  writeFileSync(join(folder, name), notes.filter((line) => !isAclFile || line.startsWith('user ')).join(''))
+  const redis = await RedisServer.start(isAclFile ? ['--aclfile', join(folder, name)] : [join(folder, name)])
+  try {
+    const password = readFileSync(join(folder, 'password'), 'utf8').trim()
+    const input = `ACL GETUSER windrose-agent-sin-probe\nCONFIG GET proto-max-bulk-len\nAUTH windrose-agent-sin-probe ${password}\n`
+    const answers = execFileSync('redis-cli', ['-p', String(redis.port)], { input }).toString()
+    expect(answers).toMatch(/agent:sin\/probe:detail.*\nOK\n$/s)
+    expect(answers.includes(`${32 * 2 ** 20}`)).toBe(!isAclFile)
+  } finally {
+    await redis.stop()
+  }
+})
+
 test('windrose store acl prints what redis-cli takes, and keeps the rules and limits over a restart', async () => {
   const file = join(folder, 'redis.conf')
   const aclFile = join(folder, 'users.acl')

@@ -7,8 +7,8 @@ import type { InputOf } from '../verbs/define-verb.ts'
 import type { STORE_ACL } from '../verbs/manage.ts'
 
 /**
- * Prints the Redis ACL rules for servers, or for one agent, and the limits that keep an agent from filling the memory. The rules
- * have only the hash of the password, so they may stand in a terminal or a log.
+ * Prints the Redis ACL rules for servers, or for one agent, and the limits that keep an agent from filling the memory. The notes
+ * have the same as lines of redis.conf. The rules have only the hash of the password, so they may stand in a terminal or a log.
  */
 export function showAcl(input: InputOf<typeof STORE_ACL>): void {
   if (!isMemberName(input.namespace)) throw new CommandFailure(nameProblem(input.namespace), ExitCode.usage)
@@ -17,17 +17,20 @@ export function showAcl(input: InputOf<typeof STORE_ACL>): void {
   const { user: usual, rules } = userOf(input)
   const user = input.user ?? usual
   const file = input.passwordFile ?? `${user}.password`
+  const account = `${user} #${hashOf(obtainPassword(file))}`
   // Each selector is one argument.
-  print(
-    `ACL SETUSER ${user} #${hashOf(obtainPassword(file))} ${rules.replaceAll(/\([^)]*\)/g, (selector) => `"${selector}"`)}`,
-  )
+  print(`ACL SETUSER ${account} ${rules.replaceAll(/\([^)]*\)/g, (selector) => `"${selector}"`)}`)
   print(`CONFIG SET ${STORE_LIMITS}`)
   print('ACL SAVE')
   print('CONFIG REWRITE')
   printNote(`# Run this in redis-cli of every store (Redis 7 or Valkey). The password of ${user} is in ${file}.`)
+  printNote('# Redis does not replicate users: every replica, and every node of a Cluster, needs them too.')
   printNote(`# CONFIG SET keeps an agent from filling the memory, if maxmemory is at least ${STORE_MEMORY}.`)
   printNote('# Without "aclfile" in redis.conf ACL SAVE fails, and CONFIG REWRITE keeps the rules too.')
-  printNote('# Without redis.conf a restart of Redis loses everything here.')
+  printNote('# Without redis.conf, or if configuration management restores that file, a restart of Redis loses them.')
+  printNote('# So add these lines to a managed redis.conf. With "aclfile", the first belongs in that file:')
+  printNote(`user ${account} ${rules}`)
+  for (const setting of STORE_LIMITS.match(/\S+ \S+/g)!) printNote(setting)
   printNote('# A managed Redis may refuse these commands: give it the rules from "on" onward, and the password apart.')
   if (input.agent === undefined) printNote('# For an agent: windrose store acl --agent VANTAGE/NAME')
   else if (input.user === undefined && input.agent.endsWith('/agent'))

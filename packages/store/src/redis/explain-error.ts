@@ -33,6 +33,11 @@ const PROTECTED_MODE = 'is it in protected mode? Then give its user "default" a 
 
 const HINTS: readonly Hint[] = [
   { of: /NOPERM/, hint: '"windrose store acl" prints the rules that a user needs' },
+  {
+    of: /WRONGPASS/,
+    hint: 'the user is missing there, or has another password. Each replica needs it, and a managed redis.conf: see "windrose store acl"',
+  },
+  { of: /^DENIED /, hint: PROTECTED_MODE },
   { of: /^MOVED /, hint: CLUSTER_ADVICE },
   { of: /OOM/, hint: 'raise maxmemory' },
   { of: /self-signed certificate|unable to (get|verify)/i, hint: 'set ca_file or --ca-file to the authority to trust' },
