@@ -61,6 +61,8 @@ export function openCore(base: ServerBase, options: ServerOptions, restored: Res
   const queryRates = new QueryRateMeter(() => answering.current, host.clock.monotonicMs)
   const transitions = new TransitionLog()
   const first = createGeneration(compiled, restored.aliases, restored.sources.current)
+  // The fleet publishes its first beat before anything can be loaded.
+  let loadStatus: Server['loader']['loadStatus'] | undefined
   const { fleet, stores } = openFleet(
     base,
     options,
@@ -69,6 +71,7 @@ export function openCore(base: ServerBase, options: ServerOptions, restored: Res
     {
       counted: () => countedLoad(answering),
       queryRates: () => queryRates.read(),
+      reload: () => loadStatus?.reload,
     },
   )
 
@@ -97,6 +100,7 @@ export function openCore(base: ServerBase, options: ServerOptions, restored: Res
     },
     first,
   )
+  loadStatus = loader.loadStatus
   lifecycle.onStop(stop)
 
   const core = {

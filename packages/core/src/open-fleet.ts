@@ -21,7 +21,7 @@ export function openFleet(
   { self, compiled, inherited }: Pick<ServerOptions, 'self' | 'compiled' | 'inherited'>,
   endpointIndex: EndpointIndex,
   transitions: TransitionLog,
-  counts: Pick<FleetOptions, 'counted' | 'queryRates'>,
+  counts: Pick<FleetOptions, 'counted' | 'queryRates' | 'reload'>,
 ): { readonly fleet: Fleet; readonly stores: readonly Store[] } {
   const { host, lifecycle, log } = base
   const {

@@ -35,7 +35,7 @@ export {
   parentName,
   ROOT,
 } from './name.ts'
-export { lacksFinalDot } from './name-slips.ts'
+export { lacksFinalDot, slipKeyOf } from './name-slips.ts'
 export { formatName, readName } from './name-text.ts'
 export { parseMessage } from './parse-message.ts'
 export { readPeriod, TTL_MAX } from './period.ts'

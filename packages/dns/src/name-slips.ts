@@ -1,5 +1,7 @@
 import { isWithin, labelCount, type Name, ROOT } from './name.ts'
 import { formatName, NOT_ASCII, NOT_ASCII_HINT, readName } from './name-text.ts'
+import type { Rr } from './rr.ts'
+import { Rtype } from './rtype.ts'
 
 /** Finds what is legal in a name, but surely not meant. `text` was read as `name`. */
 export function findNameSlips(text: string, name: Name, origin: Name): { message: string; hint: string }[] {
@@ -15,6 +17,11 @@ export function findNameSlips(text: string, name: Name, origin: Name): { message
   const host = /^https?:\/\/([^/:]*)/i.exec(text)?.[1]
   if (host !== undefined) slips.push({ message: `"${text}" is a URL, not a name`, hint: `write ${host}.` })
   return slips
+}
+
+/** The `slip` of a problem with this record. That of an SOA record stays the same when its serial changes. */
+export function slipKeyOf({ owner, rtype, rdata }: Pick<Rr, 'owner' | 'rtype' | 'rdata'>): string {
+  return `${formatName(owner).toLowerCase()} ${rtype} ${rtype === Rtype.SOA ? rdata.subarray(0, -20) : rdata}`
 }
 
 const MISSING_DOT_HINT = 'names are relative to $ORIGIN; is a final dot missing?'

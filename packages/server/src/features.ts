@@ -68,7 +68,7 @@ export function startFeatures(options: ServerOptions): { readonly run: ServerRun
     listOutside: () => listOutsideServers(server, status.dashboards),
   })
   const overrides = startOverrides(server, reach, (service) => traffic.byClass(service)?.counts) // drains, and forced up or down
-  startReload(server, referrers) // reads the configuration again
+  startReload(server, referrers, savedSources.registry) // reads the configuration again
   startZones(server) // transfers zones from primaries, and notifies secondaries
   startAliases(server, savedAliases) // keeps the addresses of names in other zones
   const sources = startSources(server, savedSources) // endpoints from the API, files and SRV records, with their leases

@@ -13,4 +13,6 @@ export interface Problem {
   readonly hint?: string
   /** The whole line, to show it with a caret under the column. */
   readonly sourceLine?: string
+  /** Marks a slip: a record that is valid, but surely not meant. The value names that record, however its line is written. */
+  readonly slip?: string
 }

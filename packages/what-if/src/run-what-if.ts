@@ -7,6 +7,8 @@ import { proveServed } from './prove-served.ts'
 import { runReplay } from './replay/run-replay.ts'
 import { runClients } from './simulate/run-clients.ts'
 import { runSimulation } from './simulate/run-simulation.ts'
+import { tryChangedChecks } from './trials/try-changed-checks.ts'
+import { proberOf } from './trials/try-checks.ts'
 import type { ReadSource } from './trials/try-sources.ts'
 import type { WhatIfResult, WhatIfTask } from './what-if-task.ts'
 
@@ -21,6 +23,8 @@ export function runWhatIf(task: WhatIfTask, readSource?: ReadSource): Promise<Wh
       return runClients(task.present, task.asked, task.counted)
     case 'plan':
       return runPlan(task.present, task.candidate, task.trial, CLOCK, undefined, readSource, task.earlier)
+    case 'checks':
+      return tryChangedChecks(task, proberOf(task.before, CLOCK))
     case 'prove':
       return Promise.resolve(proveServed(task))
     case 'replay':

@@ -15,6 +15,7 @@ import type { PastState } from './explain-past.ts'
 import type { ComputedPlan } from './plan/run-plan.ts'
 import type { ProofTask, proveServed } from './prove-served.ts'
 import type { CountedClients } from './simulate/run-clients.ts'
+import type { ChecksTask, FailingCheck } from './trials/try-changed-checks.ts'
 import type { CheckTrial } from './trials/try-checks.ts'
 
 /** A task for the what-if thread: a question about another state, or one about very many clients or large files. */
@@ -29,6 +30,7 @@ export type WhatIfTask =
       /** The files before the latest change. */
       readonly earlier?: ConfigurationFiles | undefined
     }
+  | ChecksTask
   | ProofTask
   | ({ readonly kind: 'replay'; readonly present: PresentState; readonly request: ReplayRequest } & Candidate)
   | { readonly kind: 'explain'; readonly present: PresentState; readonly question: AreaQuestion }
@@ -54,6 +56,7 @@ interface WhatIfBodies {
   readonly simulate: { readonly json: string }
   readonly clients: CountedClients
   readonly plan: ComputedPlan
+  readonly checks: { readonly failing: readonly FailingCheck[] }
   readonly prove: ReturnType<typeof proveServed>
   readonly replay: ReplayBody
   readonly explain: AreaExplanationBody

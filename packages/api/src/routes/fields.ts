@@ -70,3 +70,9 @@ export const limit = wholeNumber(1, 1000).default(100).describe('a number from 1
 export const author = line
   .default('')
   .describe('a name of at most 500 characters; used only with the token of state_dir')
+
+/** The field with which a caller accepts the slips of a change. */
+export const allowSlips = z
+  .boolean()
+  .optional()
+  .describe('go on even if a zone file gets a record that is surely not meant, such as one without its final dot')

@@ -3,7 +3,7 @@ import { type BodyOf, named, type RouteTable } from '../route.ts'
 import { allowBrokenChain } from './changes/chain-fields.ts'
 import { teamName } from './changes/rollouts.ts'
 import { ProblemBody } from './errors.ts'
-import { count, time } from './fields.ts'
+import { allowSlips, count, time } from './fields.ts'
 import { VerdictBody } from './history.ts'
 import { drainObstacles, IncidentBody } from './incidents.ts'
 import { OverrideBody, spread } from './overrides.ts'
@@ -68,6 +68,10 @@ export const KnownServerBody = named('KnownServerBody', () =>
       .boolean()
       .nullable()
       .describe('same fleet settings and zone files as this server, apart from comments; null while unreachable'),
+    reload: z
+      .enum(['running', 'refused'])
+      .optional()
+      .describe('running while it reloads its files, refused if it has refused them; otherwise absent'),
     heartbeat: z
       .number()
       .nullable()
@@ -366,7 +370,14 @@ export const STATUS_ROUTES = {
   'POST /api/v1/reload': {
     summary: 'Reload the configuration',
     role: 'administer',
-    input: z.strictObject({ allowBrokenChain }),
+    input: z.strictObject({
+      allowBrokenChain,
+      allowFailingChecks: z
+        .boolean()
+        .optional()
+        .describe('go on even if a changed check fails on all endpoints of a service that pass now'),
+      allowSlips,
+    }),
     output: ReloadBody,
     errors: [422],
   },

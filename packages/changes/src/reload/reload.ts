@@ -1,11 +1,10 @@
 import type { ProblemBody } from '@windrose/api'
 import type { Server } from '@windrose/core'
 import { ApiError, authorOf, flattenProblem, flattenWarning, formatTime } from '@windrose/core'
-import { judgeChains, refuseBrokenChain } from '@windrose/monitoring'
-import { type Compiled, findChainRisks } from '@windrose/snapshot'
-import { watchFiles } from '@windrose/system'
-import type { Problem } from '@windrose/text'
+import type { AddedEndpoint } from '@windrose/snapshot'
+import { type Source, watchFiles } from '@windrose/system'
 import { findIneffective, noteMovedOverrides, type Referrers } from '@windrose/what-if'
+import { guardReload } from './guard-reload.ts'
 import { noteOldDatabases } from './old-databases.ts'
 import { RELOAD_METRICS } from './reload-metrics.ts'
 
@@ -13,23 +12,23 @@ import { RELOAD_METRICS } from './reload-metrics.ts'
  * Reads the configuration again on request, and a learnt map when its file changes. The `Reloader` of the package snapshot decides
  * whether the new one is served.
  */
-export function startReload(server: Server, referrers: () => Referrers): void {
+export function startReload(server: Server, referrers: () => Referrers, added: Source<readonly AddedEndpoint[]>): void {
   const { routes, metrics, host, served } = server
   const { reloader, loadStatus } = server.loader
   metrics.add(RELOAD_METRICS, { served, loadStatus })
   server.fleet.problems.watch('geo_database_old', () =>
     noteOldDatabases(served.current.compiled.geography.databases, host.clock.wallMs()),
   )
-  reloader.guardWith((next) => guardChains(server, next))
+  reloader.guardWith((next, consent) => guardReload(server, next, added.current, consent))
   watchFiles(host, {
     files: () => [served.current.compiled.configuration.geo.learnt?.file ?? []].flat(),
     intervalMs: LEARNT_POLL_MS,
     onChange: () => void reloader.reload('learnt', 'windrose learn'),
   })
 
-  routes.add('POST /api/v1/reload', async ({ allowBrokenChain = false }, { caller }) => {
+  routes.add('POST /api/v1/reload', async (consent, { caller }) => {
     const { overrides } = referrers()
-    const outcome = await reloader.reload('api', authorOf(caller, undefined), { skipsGuard: allowBrokenChain })
+    const outcome = await reloader.reload('api', authorOf(caller, undefined), consent)
     const { loadedAt, restartNeeded } = loadStatus
     const { configuration } = served.current.compiled
     const { revision, file } = configuration
@@ -54,14 +53,3 @@ export function startReload(server: Server, referrers: () => Referrers): void {
 }
 
 const LEARNT_POLL_MS = 2000
-
-/** An error if a reload breaks a chain of trust, and a warning for each parent that cannot be asked. */
-async function guardChains(server: Server, next: Compiled): Promise<readonly Problem[]> {
-  const chains = await judgeChains(server, findChainRisks(server.served.current.compiled, next))
-  const position = { file: next.configuration.file, line: 1, column: 1 }
-  const refusal = refuseBrokenChain(chains, 'run "windrose reload --allow-broken-chain"')
-  if (refusal !== undefined) return [{ severity: 'error', position, message: refusal }]
-  return chains.flatMap(({ outcome, message }) =>
-    outcome === 'unknown' ? { severity: 'warning', position, message } : [],
-  )
-}

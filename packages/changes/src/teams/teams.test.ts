@@ -389,6 +389,22 @@ test('keepNames refuses a change that removes a steered name, and no other chang
   expect((await steering('WWW: plain')).json().phase).toBe('done')
 })
 
+test('an apply refuses a new slip until it is overruled, and a rollback to it is not refused', async () => {
+  const withZone = (lines, more) => {
+    const request = platform(PLATFORM, more)
+    return post('rollouts', {
+      ...request,
+      files: { ...request.files, 'gslb.zone': request.files['gslb.zone'] + lines },
+    })
+  }
+  const slip = '_dmarc IN TXT v=DMARC1; p=reject\n'
+  expect(refusal(await withZone(slip))).toMatch(/^422 the zone files have 1 new slip: .*--allow-slips/)
+  expect((await withZone(slip, { allowSlips: true })).json().phase).toBe('done')
+  expect((await withZone(`${slip}more IN TXT "text"\n`)).json().phase).toBe('done')
+  expect((await withZone('')).json().phase).toBe('done')
+  expect((await post('rollbacks', {})).json().phase).toBe('done')
+})
+
 describe('guarantees', () => {
   // A proof with the bundled geo database takes seconds.
   const LAX = PLATFORM + /^geo:.*\n/m.exec(CONFIG)[0]

@@ -5,6 +5,7 @@ import { ApiError, authorOf, flattenProblem, flattenWarning, requireTeam } from 
 import { formatPrefix } from '@windrose/ip'
 import { rolloutOutcome } from '@windrose/messages'
 import type { Compiled } from '@windrose/snapshot'
+import { ALLOW_SLIPS, refuseNewSlips } from '../reload/new-slips.ts'
 import { ownRollouts } from '../rollouts/owners.ts'
 import { findLostEntries } from '../rollouts/requests/guard-teams.ts'
 import { refuseRemovedNames } from '../rollouts/requests/keep-names.ts'
@@ -57,16 +58,22 @@ export function startTeams(server: Server, rollouts: RolloutDriver, makePlan: Pl
     team: string,
     base: RevisionFiles,
     texts: TeamTexts,
-    { isSent, keepNames }: { readonly isSent: boolean; readonly keepNames?: boolean | undefined },
+    {
+      isSent,
+      keepNames,
+      allowSlips,
+    }: { readonly isSent: boolean } & Partial<Record<'keepNames' | 'allowSlips', boolean | undefined>>,
     signal: AbortSignal,
   ): Promise<Required<Pick<PreparedChange, 'warnings'>> & { readonly revision: RevisionFiles }> {
-    const tried = await reloader.tryRevision(withTeamTexts(base, team, texts), {
+    const compiled = await reloader.tryRevision(withTeamTexts(base, team, texts), {
       team,
       isSent,
       isWayBack: !isSent,
       isRollback: !isSent,
       signal,
     })
+    const isJudged = isSent && !allowSlips && !('refusal' in compiled)
+    const tried = (isJudged && refuseNewSlips(served.current.compiled, compiled, ALLOW_SLIPS)) || compiled
     if ('refusal' in tried) {
       throw new ApiError(
         422,
@@ -129,10 +136,16 @@ export function startTeams(server: Server, rollouts: RolloutDriver, makePlan: Pl
 
   routes.add(
     'PUT /api/v1/teams/{team}/files',
-    async ({ team, files, parent, failIfAborted, keepNames, author, ...about }, call) => {
+    async ({ team, files, parent, failIfAborted, keepNames, allowSlips, author, ...about }, call) => {
       const texts = admitTexts(admit(team).configuration, files)
       const prepare: RolloutRequest['prepare'] = async (inForce, signal) => {
-        const prepared = await tryTexts(team, await orOwn(inForce, call), texts, { isSent: true, keepNames }, signal)
+        const prepared = await tryTexts(
+          team,
+          await orOwn(inForce, call),
+          texts,
+          { isSent: true, keepNames, allowSlips },
+          signal,
+        )
         const was = filesOfTeam(inForce?.teams, team)
         const is = filesOfTeam(prepared.revision.teams, team)!
         if (was === undefined || revisionHash({ files: was.files }) !== revisionHash({ files: is.files }))

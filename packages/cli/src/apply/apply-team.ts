@@ -10,7 +10,7 @@ import { admitPlan, checkFleet, refuseFailingChecks, runRollout } from './run-ro
 
 /** `windrose apply FILE` for a team. Returns the exit code. */
 export async function applyTeam(client: ControlClient, input: InputOf<typeof APPLY>, team: string): Promise<ExitCode> {
-  const { file, allowUnserved, keepNames } = input
+  const { file, allowUnserved, keepNames, allowSlips } = input
   const files = packTeamFiles(file)
   const fleet = await checkFleet(client, { team })
   const history = new FolderHistory(file, fleet, team)
@@ -38,6 +38,7 @@ export async function applyTeam(client: ControlClient, input: InputOf<typeof APP
     ...admitPlan(plan, {}),
     allowUnserved,
     keepNames,
+    allowSlips,
     parent: fleet.head,
     origin: originOf(file),
     failIfAborted: false,

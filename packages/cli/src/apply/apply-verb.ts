@@ -31,7 +31,7 @@ export async function apply(input: InputOf<typeof APPLY>): Promise<ExitCode> {
   const client = clientOf(input)
   const team = await chooseTeam(client, input)
   if (team !== undefined) return applyTeam(client, input, team)
-  const { file, allowUnserved, overrule, keepNames } = input
+  const { file, allowUnserved, overrule, keepNames, allowSlips } = input
   const { revision, isUnchanged } = await advisingTeam(file, async () => pack(file))
   const outline = outlineFile(file)
   // Before the plan: the server refuses the request if another apply ends in between.
@@ -84,6 +84,7 @@ export async function apply(input: InputOf<typeof APPLY>): Promise<ExitCode> {
     allowUnserved,
     overrule,
     keepNames,
+    allowSlips,
   }
   const options = { ...input, onDone: history.advance.bind(history) }
   return runRollout(client, 'POST /api/v1/rollouts', request, options, { plan, notApplied })

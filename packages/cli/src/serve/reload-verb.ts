@@ -7,8 +7,9 @@ import type { RELOAD } from '../verbs/start.ts'
 /** `windrose reload`: reloads like SIGHUP, and prints the result. */
 export async function reload(input: InputOf<typeof RELOAD>, client = clientOf(input)): Promise<void> {
   progress('waiting for the server to load the configuration')
-  const { allowBrokenChain } = input
-  const outcome = await client.call('POST /api/v1/reload', { allowBrokenChain }, { timeoutMs: COMPILATIONS_MS })
+  const { allowBrokenChain, allowFailingChecks, allowSlips } = input
+  const consent = { allowBrokenChain, allowFailingChecks, allowSlips }
+  const outcome = await client.call('POST /api/v1/reload', consent, { timeoutMs: COMPILATIONS_MS })
   if (input.json) {
     printJson(outcome)
     return

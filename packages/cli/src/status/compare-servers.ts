@@ -2,27 +2,39 @@ import type { KnownServerBody, StatusBody } from '@windrose/api'
 import { ExitCode, pause, print, printJson, progress } from '@windrose/terminal'
 import type { ControlClient } from '../client/control-client.ts'
 
-/** `windrose status --same-config`. Returns `refused` if a server differs, or else `unreachable` if one could not be compared. */
+/** `windrose status --same-config`. Returns `refused` if a server differs or has refused its files, or else `unreachable` if one could not be compared. */
 export async function compareConfigurations(client: ControlClient, json: boolean): Promise<ExitCode> {
   progress('waiting for new heartbeats of the other servers')
   const { status, heard } = await awaitHeartbeats(client)
   const { servers, stores, unheardServers = [], config } = status
   const differing = heard.filter(({ sameConfig }) => sameConfig === false).map(nameOf)
   const silent = servers.filter((server) => !heard.includes(server)).map(nameOf)
-  const unknown = [...silent, ...unheardServers]
+  const { refused = [], running = [] } = Object.groupBy(heard, ({ reload }) => reload ?? 'done')
+  const unknown = [...silent, ...unheardServers, ...running.map(nameOf)]
   const isComplete = unknown.length === 0 && heard.length > 1
-  const same = differing.length > 0 ? false : isComplete || null
-  if (json) printJson({ same, revision: config.revision, differing, unknown })
+  const same = differing.length + refused.length > 0 ? false : isComplete || null
+  if (json)
+    printJson({
+      same,
+      revision: config.revision,
+      differing,
+      unknown,
+      ...(refused.length > 0 && { refused: refused.map(nameOf) }),
+    })
   else if (same) print(`all ${heard.length} servers have configuration ${config.revision}`)
   else {
     const doubts = stores.some(({ up }) => up)
       ? [
+          ...running.map((server) => `${nameOf(server)} is still reloading`),
           ...silent.map((name) => `${name} sends no heartbeats`),
           ...unheardServers.map((name) => `${name} is in health.keys, but was never heard`),
           ...(servers.length + unheardServers.length === 1 ? ['no other server uses the stores of this one'] : []),
         ]
       : [`this server ${stores.length === 0 ? 'has' : 'reaches'} no store`]
-    print([...differenceLines(heard), ...doubts.map((doubt) => `cannot compare: ${doubt}`)].join('\n'))
+    const refusals = refused.map(
+      (server) => `server ${nameOf(server)} has refused its files: "windrose status" there says why`,
+    )
+    print([...refusals, ...differenceLines(heard), ...doubts.map((doubt) => `cannot compare: ${doubt}`)].join('\n'))
   }
   return same === null ? ExitCode.unreachable : same ? ExitCode.done : ExitCode.refused
 }
@@ -53,7 +65,9 @@ async function awaitHeartbeats(
       (server, index) => index === 0 || (server.heartbeat !== null && heartbeats.get(nameOf(server))!.size > 2),
     )
     const isComplete = heard.length === servers.length && heard.length > 1 && unheardServers === undefined
-    if (isComplete || stores.length === 0 || waitedMs >= WAIT_MS) return { status, heard }
+    const isReloading = servers.some(({ reload }) => reload === 'running')
+    const isOver = isReloading ? waitedMs >= RELOAD_MS : isComplete || stores.length === 0 || waitedMs >= WAIT_MS
+    if (isOver) return { status, heard }
     await pause(POLL_MS)
   }
 }
@@ -65,3 +79,5 @@ function nameOf({ vantage, name }: KnownServerBody): string {
 const POLL_MS = 500
 /** Five heartbeats, so that a server that has just started is heard too. */
 const WAIT_MS = 10_000
+/** A reload by SIGHUP may still be compiling, or trying its checks. */
+const RELOAD_MS = 60_000

@@ -1,5 +1,5 @@
 import { defineVerb } from './define-verb.ts'
-import { ALLOW_BROKEN_CHAIN, JSON_AND_FLEET, OVERRULE_OPTION, TEAM_OPTION } from './parameters.ts'
+import { ALLOW_BROKEN_CHAIN, ALLOW_SLIPS, JSON_AND_FLEET, OVERRULE_OPTION, TEAM_OPTION } from './parameters.ts'
 
 /* The verbs that change what running servers answer. */
 
@@ -197,6 +197,7 @@ export const APPLY = defineVerb({
   options: {
     ...ROLLOUT_OPTIONS,
     '--allow-failing-checks': 'go on even if a new or changed check fails in the plan',
+    ...ALLOW_SLIPS,
     '--allow-unserved': 'go on even if clients lose their last healthy address',
     '--keep-names': 'refuse a change that removes a steered name; for pipelines',
     ...ALLOW_BROKEN_CHAIN,

@@ -23,7 +23,7 @@ export const STATUS = defineVerb({
     '--down': 'show only endpoints that are down',
     '--check': 'exit with 1 if there is a problem; with a name or --down, if a listed endpoint is not up',
     '--same-config': {
-      help: 'only compare the configurations of all servers; exit with 1 if one differs, and with 3 if a server is not heard',
+      help: 'only compare the configurations of all servers; exit with 1 if one differs or has refused its files, and with 3 if a server is not heard',
       conflicts: ['team', 'all', 'down', 'check', 'follow'],
     },
     '--follow': {

@@ -77,3 +77,9 @@ export const ALLOW_BROKEN_CHAIN = {
   '--allow-broken-chain':
     'go on even if the keys of a signed zone would no longer match the DS record in the parent zone',
 } as const
+
+/** The option `--allow-slips`. */
+export const ALLOW_SLIPS = {
+  '--allow-slips':
+    'go on even if a zone file gets a record that is surely not meant, such as one without its final dot',
+} as const

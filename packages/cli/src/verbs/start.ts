@@ -1,6 +1,7 @@
 import { defineVerb } from './define-verb.ts'
 import {
   ALLOW_BROKEN_CHAIN,
+  ALLOW_SLIPS,
   API_OPTIONS,
   addValue,
   addWords,
@@ -231,8 +232,14 @@ export const KUBERNETES = defineVerb({
 export const RELOAD = defineVerb({
   name: 'reload',
   summary: 'reload the configuration',
-  description: 'reload the configuration; if it has errors, the current one stays',
-  options: { ...ALLOW_BROKEN_CHAIN, ...JSON_AND_API },
+  description:
+    'reload the configuration; the current one stays if the new one has errors, new slips, or a changed check that fails',
+  options: {
+    '--allow-failing-checks': 'go on even if a changed check fails on all endpoints of a service that pass now',
+    ...ALLOW_SLIPS,
+    ...ALLOW_BROKEN_CHAIN,
+    ...JSON_AND_API,
+  },
   examples: [''],
 })
 

@@ -62,9 +62,9 @@ export function addWarning(
   reading: MasterFileState,
   open: OpenFile,
   spot: FileSpot,
-  text: { message: string; hint?: string },
+  text: { message: string; hint?: string; slip?: string },
 ): void {
-  reading.problems.push(problemAt('warning', open, spot, text))
+  reading.problems.push({ ...problemAt('warning', open, spot, text), ...(text.slip && { slip: text.slip }) })
 }
 
 function problemAt(

@@ -1,11 +1,11 @@
 import { suggestName } from '@windrose/text'
-import type { Name } from '../name.ts'
-import { findNameSlips } from '../name-slips.ts'
+import { type Name, ROOT } from '../name.ts'
+import { findNameSlips, slipKeyOf } from '../name-slips.ts'
 import { readFileName } from '../name-text.ts'
 import { readPeriod } from '../period.ts'
 import { Rclass, rclassOf } from '../rclass.ts'
 import { readRdata } from '../rdata/read-rdata.ts'
-import { type Word, Words } from '../rdata/words.ts'
+import { type Word, type WordProblem, Words } from '../rdata/words.ts'
 import { isMetaRtype, RTYPE_MNEMONICS, Rtype, rtypeOf } from '../rtype.ts'
 import { boundTtl } from './directives.ts'
 import type { MasterFileEntry } from './entries.ts'
@@ -16,7 +16,8 @@ export function readMasterRecord(reading: MasterFileState, open: OpenFile, entry
   const { words } = entry
   // dig prints the signature of a transfer among its records.
   if (words[1]?.text === '0' && words[2]?.text === 'ANY' && words[3]?.text === 'TSIG') return
-  const owner = entry.isIndented ? lastOwner(reading, open, entry) : readOwner(reading, open, words[0]!)
+  const slips: WordProblem[] = []
+  const owner = entry.isIndented ? lastOwner(reading, open, entry) : readOwner(reading, open, words[0]!, slips)
   const head = readHead(reading, open, entry)
   if (head === undefined) return
   const rest = new Words(words, head.rdataAt, open.origin, reading.toAscii)
@@ -25,7 +26,11 @@ export function readMasterRecord(reading: MasterFileState, open: OpenFile, entry
     addError(reading, open, rest.problem.word, rest.problem)
     return
   }
-  for (const warning of rest.warnings) addWarning(reading, open, warning.word, warning)
+  for (const slip of [...slips, ...rest.warnings])
+    addWarning(reading, open, slip.word, {
+      ...slip,
+      slip: slipKeyOf({ owner: owner ?? ROOT, rtype: head.rtype, rdata }),
+    })
   const isGuess = head.ttl === undefined && reading.defaultTtl === undefined
   const ttl = settleTtl(reading, head, rdata)
   if (ttl === undefined) {
@@ -55,7 +60,7 @@ interface Head {
   readonly rdataAt: number
 }
 
-function readOwner(reading: MasterFileState, open: OpenFile, word: Word): Name | undefined {
+function readOwner(reading: MasterFileState, open: OpenFile, word: Word, slips: WordProblem[]): Name | undefined {
   const text = reading.toAscii?.(word.text) ?? word.text
   const read = readFileName(text, open.origin)
   open.isOwnerLost = 'problem' in read
@@ -64,7 +69,7 @@ function readOwner(reading: MasterFileState, open: OpenFile, word: Word): Name |
     addError(reading, open, word, { message: `invalid name "${word.text}": ${read.problem}` })
     return undefined
   }
-  for (const slip of findNameSlips(text, read, open.origin)) addWarning(reading, open, word, slip)
+  for (const slip of findNameSlips(text, read, open.origin)) slips.push({ ...slip, word })
   open.owner = read
   return read
 }

@@ -20,7 +20,10 @@ import type { TargetFindings } from './twins/findings.ts'
 import { LentVotes, type OtherTargets, type OwnResults } from './twins/lent-votes.ts'
 
 type Publisher = Pick<Replicator, 'publish' | 'publishPart' | 'received'>
-type About = Pick<ReplicationOptions, 'self' | 'version' | 'commit' | 'queryRates' | 'stores' | 'sign' | 'trust'>
+type About = Pick<
+  ReplicationOptions,
+  'self' | 'version' | 'commit' | 'queryRates' | 'reload' | 'stores' | 'sign' | 'trust'
+>
 type OwnStates = Pick<Prober, 'isCut' | 'stats'> & OwnResults & DoubtingProber
 
 /** Sends this server's check results and the digest of its verdicts to the others. */
@@ -98,6 +101,7 @@ export class Announcer {
       ...report,
       revision,
       bareRevision,
+      reload: this.#about.reload?.(),
       digest,
       digestAt: this.#digest.at,
       sources: this.sourceDigest.text,

@@ -1,7 +1,7 @@
 import type { KeyObject } from 'node:crypto'
 import type { Store, StoreProblem } from '@windrose/store'
 import type { Clock, FleetKeys, Log } from '@windrose/system'
-import type { QueryRates } from './entries/server-body.ts'
+import type { QueryRates, ServerBody } from './entries/server-body.ts'
 
 /** The identity of this server in its fleet, and the stores through which it reaches the others. */
 export interface ReplicationOptions {
@@ -27,4 +27,6 @@ export interface ReplicationOptions {
   readonly onStoreProblem?: (problem: StoreProblem) => void
   /** This server's query rates. It is called at every beat, and whenever health is computed. */
   readonly queryRates?: () => QueryRates
+  /** Whether this server is reloading its files, or has refused them. It is called at every beat. */
+  readonly reload?: () => ServerBody['reload']
 }

@@ -156,7 +156,7 @@ test.each([
 
 test('a start does not undo a chain that was broken on purpose', async () => {
   fixture.writeConfig(UNSIGNED)
-  expect(await reload({ skipsGuard: true })).toBe(true)
+  expect(await reload({ allowBrokenChain: true })).toBe(true)
   await restart()
   expect(state()).toBe('')
 })

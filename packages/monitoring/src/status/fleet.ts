@@ -62,7 +62,7 @@ export function storeBodies({ stores }: Pick<Server, 'stores'>): StatusBody['sto
 
 /** The servers as the status shows them: this one first, then the others by name. */
 export function serverBodies(
-  { host, fleet, self, served, queryRates }: Server,
+  { host, fleet, self, served, queryRates, loader }: Server,
   dashboards: Dashboards,
 ): readonly KnownServerBody[] {
   const { configuration } = fleet.endpointIndex
@@ -77,6 +77,7 @@ export function serverBodies(
     ...findDissent(fleet, fleet.prober.states(fleet.endpointIndex.list)),
     revision: configuration.revision,
     sameConfig: true,
+    reload: loader.loadStatus.reload,
     heartbeat: null,
     answersAlike: true,
     queriesPerSecond: queryRates.read(),
@@ -86,6 +87,7 @@ export function serverBodies(
     ...peerBody(fleet, peer),
     revision: peer.body.revision,
     sameConfig: peer.isAlive ? hasSameSettings(peer.body, configuration) : null,
+    reload: peer.isAlive ? peer.body.reload : undefined,
     heartbeat: peer.isAlive ? peer.body.lived : null,
     answersAlike: peer.isAlive ? !differing.has(peer) : null,
     queriesPerSecond: (peer.isAlive ? peer.body.queries : undefined) ?? null,

@@ -123,7 +123,7 @@ export class ServerMachine extends SimulatedMachine {
 }
 
 async function whatIf<Task extends WhatIfTask>(task: Task): Promise<WhatIfResult<Task>> {
-  const unprobed = task.kind === 'plan' && { trial: { ...task.trial, whyNotRun: 'they would send real probes' } }
+  const unprobed = 'trial' in task && { trial: { ...task.trial, whyNotRun: 'they would send real probes' } }
   return (await runWhatIf({ ...task, ...unprobed })) as WhatIfResult<Task>
 }
 

@@ -112,6 +112,7 @@ export async function compileEverything(
     contents,
     kept: { files: knownFiles, builds: cache.kept, zoneKeys, heldKeys },
     warnings: firstProblems([...problems, ...doubts, ...warnOfLostNames(served, configuration.services)], file),
+    slips: problems.filter(({ slip }) => slip !== undefined),
   }
   if (known.isBaseline === true) return compiled
   // Whether the names of others can be resolved must not decide whether our zones are served.

@@ -33,6 +33,8 @@ export interface Compiled {
   readonly contents: FileContents
   readonly kept: KeptCompilation
   readonly warnings: readonly Problem[]
+  /** The warnings that have a `slip`. `warnings` has only the first of many. */
+  readonly slips?: readonly Problem[]
   /** Only at the start of a server with a saved revision: the hash of its own file, and why the revision is not served, if so. */
   readonly start?: { readonly ownRevision: string; readonly refused?: CompileRefusal }
 }
@@ -52,7 +54,7 @@ export interface CompiledKeys extends Pick<Signing, 'signers'> {
 
 /** The parts that change when master files change. */
 export interface CompiledZones
-  extends Pick<Compiled, 'zones' | 'bodies' | 'keys' | 'copies' | 'contents' | 'kept' | 'warnings'> {
+  extends Pick<Compiled, 'zones' | 'bodies' | 'keys' | 'copies' | 'contents' | 'kept' | 'warnings' | 'slips'> {
   readonly summaries: readonly ZoneSummary[]
 }
 

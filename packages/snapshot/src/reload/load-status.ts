@@ -24,6 +24,7 @@ export class LoadStatus {
   #reloadFailure: ReloadFailure | undefined
   #renewalFailure: ReloadFailure | undefined
   #geoFailure: ReloadFailure | undefined
+  #reloading = 0
 
   /** `now` gives epoch milliseconds. */
   constructor(files: Source<Compiled>, pendingZones: Pick<PendingZones, 'failure'>, now: () => number) {
@@ -44,6 +45,17 @@ export class LoadStatus {
   /** Set if the last reload failed, the last renewal of keys and serials, or the newest transfer of a zone, or if keys are held. */
   get lastFailure(): ReloadFailure | undefined {
     return this.#reloadFailure ?? this.#renewalFailure ?? this.#pendingZones.failure ?? this.#heldKeys
+  }
+
+  /** Why the files on the disk may not be the ones that are served; undefined if they were read and taken. */
+  get reload(): 'running' | 'refused' | undefined {
+    return this.#reloading > 0 ? 'running' : this.#reloadFailure && 'refused'
+  }
+
+  /** Counts a reload as running until it has ended. */
+  whileReloading<Outcome>(reload: Promise<Outcome>): Promise<Outcome> {
+    this.#reloading++
+    return reload.finally(() => this.#reloading--)
   }
 
   /** Like a refused reload, held keys leave something on the disk that is not served. */

@@ -46,8 +46,15 @@ interface OwnFile {
   readonly isServed: boolean
 }
 
-/** Judges what a reload would serve by what no file tells. An error among the problems refuses it. */
-type ReloadGuard = (next: Compiled) => Promise<readonly Problem[]>
+/** The refusals that the person who asks for a reload overrules. */
+export interface ReloadConsent {
+  readonly allowBrokenChain?: boolean | undefined
+  readonly allowFailingChecks?: boolean | undefined
+  readonly allowSlips?: boolean | undefined
+}
+
+/** Judges what a reload would serve by what no file tells. It refuses, or gives warnings. */
+type ReloadGuard = (next: Compiled, consent: ReloadConsent) => Promise<CompileRefusal | readonly Problem[]>
 
 /** Loads the configuration again. If it is refused, the old one stays, and the log and the status show the reason. */
 export class Reloader {
@@ -77,7 +84,7 @@ export class Reloader {
     this.#followers.push(onReload)
   }
 
-  /** Has the reloads that people ask for judged, unless they say `skipsGuard`. */
+  /** Has the reloads that people ask for judged. */
   guardWith(guard: ReloadGuard): void {
     this.#guard = guard
   }
@@ -93,14 +100,10 @@ export class Reloader {
   }
 
   /** Reads the server's own file again. An applied revision stays, unless the file now says `revisions: off`. */
-  async reload(
-    trigger: ReloadTrigger,
-    by: string = trigger,
-    { skipsGuard = false }: { readonly skipsGuard?: boolean } = {},
-  ): Promise<ReloadOutcome> {
+  async reload(trigger: ReloadTrigger, by: string = trigger, consent: ReloadConsent = {}): Promise<ReloadOutcome> {
     const { files, queue, status } = this.#context
     const before = files.current
-    const isGuarded = !skipsGuard && (trigger === 'SIGHUP' || trigger === 'api')
+    const isGuarded = trigger === 'SIGHUP' || trigger === 'api'
     const load = async (): Promise<ReloadOutcome> => {
       const prepared = await files.prepare({
         ...this.#inputs(this.#keptFor(trigger)),
@@ -111,16 +114,17 @@ export class Reloader {
         'refusal' in prepared
           ? prepared
           : (this.#findEmptied(prepared) ?? (await this.#unlessHidden(prepared, trigger)))
-      const judged = 'refusal' in checked || !isGuarded ? checked : await this.#judge(checked)
+      const judged = 'refusal' in checked || !isGuarded ? checked : await this.#judge(checked, consent)
       if (!('refusal' in judged)) return this.#serve(judged, trigger)
       const refused = this.#refuse(judged, trigger)
       status.noteReload(refused.failure)
       return refused
     }
     // A reload that waits must neither get the leave of another one, nor lose its own.
-    const outcome = await (skipsGuard
+    const turn = Object.values(consent).includes(true)
       ? queue.alone(load)
-      : queue.inTurn(trigger === 'learnt' ? 'learnt' : 'config', load))
+      : queue.inTurn(trigger === 'learnt' ? 'learnt' : 'config', load)
+    const outcome = await status.whileReloading(turn)
     for (const onReload of this.#followers) onReload({ by, trigger, outcome, before, after: files.current })
     return outcome
   }
@@ -260,11 +264,13 @@ export class Reloader {
     return { refusal, problems: [{ severity: 'error', position, message: refusal, hint }] }
   }
 
-  async #judge(prepared: PreparedConfiguration): Promise<PreparedConfiguration | CompileRefusal> {
+  async #judge(
+    prepared: PreparedConfiguration,
+    consent: ReloadConsent,
+  ): Promise<PreparedConfiguration | CompileRefusal> {
     const { compiled } = prepared
-    const problems = (await this.#guard?.(compiled)) ?? []
-    const error = problems.find(({ severity }) => severity === 'error')
-    if (error !== undefined) return { refusal: error.message, problems: [] }
+    const problems = (await this.#guard?.(compiled, consent)) ?? []
+    if ('refusal' in problems) return problems
     if (problems.length === 0) return prepared
     return { ...prepared, compiled: { ...compiled, warnings: [...compiled.warnings, ...problems] } }
   }

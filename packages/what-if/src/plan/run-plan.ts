@@ -25,7 +25,7 @@ import {
 import { noteMovedOverrides } from '../moved-overrides.ts'
 import { findIneffective, findOrphans, type Referrers } from '../orphans.ts'
 import { openCensus, orRefusal } from '../simulate/open-census.ts'
-import { type CheckTrial, type ProbeTargets, TRIAL_LIMITS, tryChecks } from '../trials/try-checks.ts'
+import { type CheckTrial, type ProbeTargets, proberOf, tryChecks } from '../trials/try-checks.ts'
 import { type ReadSource, type TriedSources, trySources } from '../trials/try-sources.ts'
 import { doubtMoves } from './plan-doubts.ts'
 import { planLoads } from './plan-loads.ts'
@@ -231,15 +231,4 @@ function planOrphans(
   return findIneffective(after, { ...referrers, overrides: followed })
     .filter((orphan) => !were.has(orphanKey(orphan)) && !warned.has(orphan.message))
     .map(({ kind, name, message }) => ({ kind, name, message }))
-}
-
-/**
- * The options for the probes of a plan. The folder of secrets and the resolvers are those of the running server, whatever the candidate
- * says.
- */
-function proberOf({ health: { localDir }, server: { resolvers } }: Configuration, { now }: Clock): ProbeTargets {
-  return async (targets) => {
-    const { probeOnce } = await import('@windrose/agent')
-    return probeOnce(targets, { localDir, resolvers, now }, AbortSignal.timeout(TRIAL_LIMITS.seconds * 1000))
-  }
 }

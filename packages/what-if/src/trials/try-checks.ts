@@ -13,6 +13,7 @@ import {
 } from '@windrose/health'
 import { healthOf, isUnreachedEndpoint, Verdict } from '@windrose/steering'
 import { printableText } from '@windrose/text'
+import type { Clock } from '../clock.ts'
 import { type CheckedEndpoints, withVerdicts } from '../verdict-tables.ts'
 
 /** What a plan knows about checks, and whether it may run them. */
@@ -23,6 +24,8 @@ export interface CheckTrial {
   readonly vantage?: string
   /** Why no check is run and no source is read; absent: they are. */
   readonly whyNotRun?: string
+  /** The ids of the targets to try; absent: all that are new. */
+  readonly only?: ReadonlySet<string>
 }
 
 /** Probes each target once. Targets without a result ran out of time. */
@@ -45,13 +48,13 @@ export async function tryChecks(
   before: Configuration,
   after: Configuration,
   carried: CheckedEndpoints,
-  { states, vantage, whyNotRun }: CheckTrial,
+  { states, vantage, whyNotRun, only }: CheckTrial,
   probeTargets: ProbeTargets,
 ): Promise<TriedChecks> {
   // A running server keeps the results of a check that only becomes more patient, so one more probe would predict nothing.
   const earlier = findPredecessors(states === undefined ? [] : targetsOf(before), targetsOf(after))
   const groups = newTargets(before, after)
-    .map((targets) => targets.filter(({ id }) => !earlier.has(id)))
+    .map((targets) => targets.filter(({ id }) => !earlier.has(id) && only?.has(id) !== false))
     .filter(({ length }) => length > 0)
   const countsHere = ({ check }: ProbeTarget): boolean => vantage === undefined || mayVote(vantage, check)
   const chosen =
@@ -172,4 +175,15 @@ function takeInTurns(groups: readonly (readonly ProbeTarget[])[]): ReadonlySet<P
 function spareFronts(targets: readonly ProbeTarget[]): readonly ProbeTarget[] {
   const fronts = Map.groupBy(targets, (target) => (findFront(target) ?? target).id)
   return [...fronts.values()].flatMap((applications) => applications.slice(0, TRIAL_LIMITS.ofFront))
+}
+
+/**
+ * Makes the real probes of a trial. The folder of secrets and the resolvers are those of the running server, whatever the candidate
+ * says.
+ */
+export function proberOf({ health: { localDir }, server: { resolvers } }: Configuration, { now }: Clock): ProbeTargets {
+  return async (targets) => {
+    const { probeOnce } = await import('@windrose/agent')
+    return probeOnce(targets, { localDir, resolvers, now }, AbortSignal.timeout(TRIAL_LIMITS.seconds * 1000))
+  }
 }

@@ -1,4 +1,13 @@
-import { type FileRr, formatName, formatRtype, isWithin, nameInRdata, parentName, Rtype } from '@windrose/dns'
+import {
+  type FileRr,
+  formatName,
+  formatRtype,
+  isWithin,
+  nameInRdata,
+  parentName,
+  Rtype,
+  slipKeyOf,
+} from '@windrose/dns'
 import type { Problem } from '@windrose/text'
 import type { ZoneTree } from '../build/zone-tree.ts'
 import { APEX } from '../image/layout.ts'
@@ -33,7 +42,8 @@ const HOSTS: ReadonlySet<number> = new Set([Rtype.NS, Rtype.MX, Rtype.SRV])
  * Warns of a target that probably lacks its final dot. `cdn.example.net` without its final dot is a name of this zone, below a `net` that
  * the zone does not have.
  */
-function checkRelative({ tree }: CheckedZone, { rtype, rdata, position }: FileRr): Problem | undefined {
+function checkRelative({ tree }: CheckedZone, record: FileRr): Problem | undefined {
+  const { rtype, rdata, position } = record
   const target = nameInRdata(rtype, rdata)
   const below = (target?.length ?? 0) - tree.names.length(APEX)
   if (target === undefined || below <= 1 + target[0]! || !isWithin(target, tree.owner(APEX))) return undefined
@@ -43,10 +53,11 @@ function checkRelative({ tree }: CheckedZone, { rtype, rdata, position }: FileRr
   const meant = formatName(Uint8Array.of(...target.subarray(0, below), 0))
   // The reader has warned of a name that repeats the zone.
   if (`.${meant}`.toLowerCase().endsWith(`.${formatName(tree.owner(APEX)).toLowerCase()}`)) return undefined
-  return zoneWarning(position, {
+  const warning = zoneWarning(position, {
     message: `the ${formatRtype(rtype)} record points at ${formatName(target)}, which this zone does not have`,
     hint: `is a final dot missing? Write ${meant}`,
   })
+  return { ...warning, slip: slipKeyOf(record) }
 }
 
 const TOP_LEVEL = /^(?:[a-z]{2}|com|net|org|edu|gov|info|biz|app|dev|cloud|goog|aws)\./i

@@ -2,7 +2,7 @@ import * as z from 'zod'
 import type { BodyOf, RouteTable } from '../../route.ts'
 import { UPLOAD_KIB } from '../candidate-fields.ts'
 import { ProblemBody } from '../errors.ts'
-import { author, count, line, time } from '../fields.ts'
+import { allowSlips, author, count, line, time } from '../fields.ts'
 import { note } from '../status-problems.ts'
 import { allowBrokenChain, PlannedChainBody } from './chain-fields.ts'
 
@@ -124,6 +124,7 @@ export const APPLY_FIELDS = {
   plan,
   origin: line.optional().describe(ORIGIN),
   allowUnserved: z.boolean().optional().describe('do not abort if clients lose their last healthy address'),
+  allowSlips,
   keepNames: z
     .boolean()
     .optional()

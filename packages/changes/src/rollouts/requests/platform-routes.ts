@@ -4,6 +4,7 @@ import type { Call, Server } from '@windrose/core'
 import { ApiError, authorOf, flattenProblem, flattenWarning } from '@windrose/core'
 import { judgeChains, refuseBrokenChain } from '@windrose/monitoring'
 import { type Compiled, type CompileRefusal, findChainRisks } from '@windrose/snapshot'
+import { ALLOW_SLIPS, refuseNewSlips } from '../../reload/new-slips.ts'
 import { admitWayBack } from '../../what-if/candidate.ts'
 import { addPlanRoute, type Planner } from '../../what-if/plan-route.ts'
 import { adviseOverruling, withTeamsOf } from '../../what-if/with-teams.ts'
@@ -47,6 +48,7 @@ export function addPlatformRoutes(server: Server, rollouts: RolloutDriver, makeP
       // Only to refuse what is too large before it is compiled.
       await compressWithinLimit(host, revision)
       const tried = orRefuse(await reloader.tryRevision(revision, { isSent: true, signal }))
+      if (!input.allowSlips) orRefuse(refuseNewSlips(served.current.compiled, tried, ALLOW_SLIPS) ?? tried)
       if (input.keepNames) refuseRemovedNames(served.current.compiled, tried)
       // The contents have the revision without comments and unused files.
       const stored = revisionIn(tried.contents, tried.configuration.file)!

@@ -79,6 +79,8 @@ export interface ServerBody {
   readonly revision: string
   /** The hash of its configuration without comments. */
   readonly bareRevision?: string | undefined
+  /** Set while it reloads its files, and if it has refused them. */
+  readonly reload?: 'running' | 'refused' | undefined
   /** A digest of all verdicts that it steers by. Servers with the same revision and digest give the same answers. */
   readonly digest: string
   /** When the digest last changed, in epoch milliseconds. */
@@ -168,6 +170,7 @@ const SERVER_BODY = z.object({
   steady: FIGURE,
   revision: TEXT,
   bareRevision: ifValid(z.string().min(1)),
+  reload: ifValid(z.enum(['running', 'refused'])),
   digest: TEXT,
   digestAt: ifValid(TIME.transform((time) => Math.max(0, time))),
   sources: ifValid(z.string()),
