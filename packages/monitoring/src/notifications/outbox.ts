@@ -13,7 +13,7 @@ import { type Group, groupOf, isAlarm, readGroup } from './groups.ts'
 import { writeIds } from './log-entries.ts'
 import type { NotificationLog } from './notification-log.ts'
 import { endOf, OpenGroup, type Update } from './open-group.ts'
-import { findSharing, isMinor, isShared, pageAfterOf } from './page-after.ts'
+import { findSharing, isMinor, isShared, type Pending, pageAfterOf } from './page-after.ts'
 import { Retries } from './retries.ts'
 import { receives, viewIncident } from './scopes.ts'
 import { DEADLINE_MS, type Sender } from './sender.ts'
@@ -39,19 +39,6 @@ export interface Moment {
   readonly present: ReadonlyMap<string, readonly Problem[]>
   /** The latest of each site. */
   readonly incidents: ReadonlyMap<string, Incident>
-}
-
-/** One group at one moment. */
-export interface Pending {
-  readonly group: Group
-  readonly open: OpenGroup
-  /** The open incident of a site, as far as it concerns the receiver. */
-  readonly ongoing: Incident | undefined
-  /** The news that has lasted for the delay of its kind. */
-  readonly due: readonly TrackedProblem[]
-  readonly belief: Belief
-  /** Whether another server sees something wrong. */
-  readonly firesElsewhere: boolean
 }
 
 /** Decides what this server sends to one receiver, and when. */

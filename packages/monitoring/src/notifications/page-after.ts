@@ -1,10 +1,23 @@
 import type { NotifyTarget } from '@windrose/config'
 import type { Problem } from '@windrose/fleet'
-import { hasNoAddress } from './evidence.ts'
+import type { Incident } from '../incidents/incident.ts'
+import { type Belief, hasNoAddress } from './evidence.ts'
 import { type Group, isAlarm } from './groups.ts'
 import type { OpenGroup } from './open-group.ts'
-import type { Pending } from './outbox.ts'
 import { recordsOf, type TrackedProblem } from './tracked-problems.ts'
+
+/** One group at one moment. */
+export interface Pending {
+  readonly group: Group
+  readonly open: OpenGroup
+  /** The open incident of a site, as far as it concerns the receiver. */
+  readonly ongoing: Incident | undefined
+  /** The news that has lasted for the delay of its kind. */
+  readonly due: readonly TrackedProblem[]
+  readonly belief: Belief
+  /** Whether another server sees something wrong. */
+  readonly firesElsewhere: boolean
+}
 
 /** For how many milliseconds a problem of this kind must have lasted. The alarms have timers of their own. */
 export function pageAfterOf({ pageAfterMs = 0 }: NotifyTarget, group: Group): number {

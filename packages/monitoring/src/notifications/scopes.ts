@@ -6,7 +6,6 @@ import { Memo } from '@windrose/system'
 import type { Incident } from '../incidents/incident.ts'
 import { limitIncident } from '../incidents/limit-incident.ts'
 import type { OpenGroup } from './open-group.ts'
-import type { Moment } from './outbox.ts'
 import { hasScope } from './receivers/receivers.ts'
 
 /** Whether a receiver is told of a problem. One without a service or team goes to those that are not limited, or to all if there is none. */
@@ -39,7 +38,10 @@ export function viewIncident(
   target: NotifyTarget,
   site: string,
   { updates }: OpenGroup,
-  { incidents, configuration }: Pick<Moment, 'incidents' | 'configuration'>,
+  {
+    incidents,
+    configuration,
+  }: { readonly incidents: ReadonlyMap<string, Incident>; readonly configuration: Configuration },
 ): Incident | undefined {
   const incident = incidents.get(site)
   if (incident === undefined || !hasScope(target)) return incident
