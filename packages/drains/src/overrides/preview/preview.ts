@@ -60,21 +60,22 @@ export async function previewOverride(
   for (const [i, period] of periods.entries()) {
     const before = tableUnder(target, period.overrides, nowMs)
     const after = tableUnder(target, [...period.overrides.filter((other) => !replaced.includes(other)), own], nowMs)
+    const comparison = { target, percent: percentOf(own), before, after }
     const found: DetourBody[] = []
     for (const service of target.services) {
       if (slice.isOver) await slice.next()
       if (clock.monotonicMs() > endsAt)
         throw new ApiError(422, `it takes more than ${limitMs / 1000} s; preview one service, or a shorter time`)
-      found.push(...findDetours({ target, percent: percentOf(own), before, after }, service, queriesOf(service.name)))
+      for (const detour of findDetours(comparison, service, queriesOf(service.name))) found.push(detour)
     }
     const news = found.filter((detour) => !detours.some((earlier) => includes(earlier, detour)))
-    detours.push(...news.map((detour) => (i === 0 ? detour : { ...detour, from: formatTime(period.fromMs) })))
+    for (const detour of news) detours.push(i === 0 ? detour : { ...detour, from: formatTime(period.fromMs) })
     const loss = losses[i]?.()
     for (const service of loss?.stranded ?? []) stranded.add(service)
     const sharing = action === 'drain' ? findSharing(own.target, target, after).map(({ message }) => message) : []
     const texts = [...sharing, ...describeDetours(news), ...(loss?.warnings ?? [])].filter((text) => !told.has(text))
     for (const text of texts) told.add(text)
-    warnings.push(...inPeriod(texts, period, i > 0))
+    for (const text of inPeriod(texts, period, i > 0)) warnings.push(text)
   }
   const rest = all[PERIODS_MAX]
   if (rest?.isRelief === false)
