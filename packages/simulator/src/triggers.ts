@@ -199,7 +199,7 @@ export const TRIGGERS: Readonly<Record<string, () => SimulatedHistory>> = {
     return { ...history, endMs: 80_000 }
   },
   regret: () => writtenRegret(1),
-  burst: () => burstHistory(1, Array(12).fill(true), { share: 0.6, forMs: 14_000 }),
+  burst: () => burstHistory(1, Array(12).fill(true), { share: 0.5, forMs: 18_000 }),
   'burst-that-moves-clients': () => burstHistory(1, Array(12).fill(false), { share: 0.5, forMs: 18_000 }),
   overload: () => overloadHistory(1, SURGES['2 sites shed']),
   'lossy-uplink': () => evidenceHistory(1, 'a lone server loses packets'),
