@@ -3,7 +3,7 @@ import { writeFileSync } from 'node:fs'
 import { createServer } from 'node:http'
 import { join } from 'node:path'
 import { openApi } from '@windrose/server/testing/control-api'
-import { openFixture, ZONE } from '@windrose/server/testing/server'
+import { openFixture, probingWhatIf, ZONE } from '@windrose/server/testing/server'
 import { Verdict } from '@windrose/steering'
 
 const [FRA, IAD, NEW] = ['127.0.14.1', '127.0.14.2', '127.0.14.3']
@@ -34,7 +34,7 @@ beforeEach(async () => {
     response.writeHead(passes ? 200 : 404, { connection: 'close' }).end()
   })
   await once(origin.listen(0, '0.0.0.0'), 'listening')
-  server = await openFixture(configWith('/healthz'))
+  server = await openFixture(configWith('/healthz'), { host: { whatIf: probingWhatIf } })
   api = await openApi(server)
   for (const address of [FRA, IAD]) await server.report(address, Verdict.up)
 })

@@ -50,10 +50,15 @@ interface FixtureOptions {
   readonly host?: Partial<Host>
 }
 
-/** Answers in the thread of the test. */
-const inlineWhatIf: WhatIfRunner = {
+/** Answers in the thread of the test. A reload then really probes its changed checks. */
+export const probingWhatIf: WhatIfRunner = {
   run: async <Task extends WhatIfTask>(task: Task) =>
     (await runWhatIf(task, onceReader(realMachine.disk, realDnsClient))) as WhatIfResult<Task>,
+}
+
+/** The same, but a reload probes nothing: most fixtures have addresses outside the machine. */
+const inlineWhatIf: WhatIfRunner = {
+  run: (task) => probingWhatIf.run({ ...task, ...(task.kind === 'checks' && { doubted: [] }) }),
 }
 
 /** Compiles in the thread of the test. */
