@@ -26,5 +26,5 @@ export function rankSites(service: Service, index: EndpointIndex): SiteRanks {
 }
 
 const KNOWN = new WeakMap<Service, { readonly epoch: number; readonly ranks: SiteRanks }>()
-/** A copy of each table, of which only the rows of the service in question are valid. */
+/** A scratch copy of each table. Only the rows of the service being ranked are up to date. */
 const SCRATCH = new WeakMap<HealthTable, HealthTable>()
